@@ -44,6 +44,8 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                 namespace,
                 "davit.operator.namespace-selector",
                 "",
+                "davit.operator.ready-message-delay",
+                "0s",
                 "davit.operator.enabled",
                 true,
                 "davit.standalone.enabled",

@@ -131,6 +131,7 @@ final class SimulatedProcess implements AutoCloseable {
                         program.sharded() ? Settings.LeaseUse.SHARDING : Settings.LeaseUse.ELECTION)),
                 ControllerTokens.NONE,
                 program.pacing().get(),
+                Duration.ZERO,
                 "",
                 "");
         Object bean = proxies.postProcessAfterInitialization(program.operator().apply(simulation), "operator");

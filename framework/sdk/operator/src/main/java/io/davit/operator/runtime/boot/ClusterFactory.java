@@ -127,6 +127,7 @@ record ClusterFactory(
                 leaseSettings(client),
                 ControllerTokens.NONE,
                 properties.pacing(),
+                properties.readyMessageDelay(),
                 properties.state().keySecret(),
                 properties.namespaceSelector());
     }

@@ -30,6 +30,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param cacheSyncTimeout Timeout for the initial sync of an informer cache.
  * @param requestTimeout Timeout for requests to the API server.
  * @param shutdownTimeout Time to wait for running reconciliations on shutdown.
+ * @param readyMessageDelay Time for which a status write is delayed if only the message of the Ready condition has
+ *     changed because of another object. 0 disables the delay, as in tests.
  * @param exitOnOutOfMemory Whether the process exits after an OutOfMemoryError. Enabled by default if the application
  *     has operators and is started by its main method, not by a test or a servlet container.
  * @param shrinkHeap Whether to request a full GC when the heap of the serial collector has grown, so that the JVM returns
@@ -56,6 +58,7 @@ public record OperatorProperties(
         @DefaultValue("2m") Duration cacheSyncTimeout,
         @DefaultValue("30s") Duration requestTimeout,
         @DefaultValue("20s") Duration shutdownTimeout,
+        @DefaultValue("10s") Duration readyMessageDelay,
         @Nullable Boolean exitOnOutOfMemory,
         @DefaultValue("false") boolean shrinkHeap,
         @DefaultValue("0") int explainPort,
@@ -75,6 +78,10 @@ public record OperatorProperties(
                         "davit.operator.namespace-selector must be a label selector such as team=shop: "
                                 + e.getMessage());
             }
+        }
+        if (readyMessageDelay.isNegative()) {
+            throw new IllegalArgumentException(
+                    "davit.operator.ready-message-delay must not be negative, but is " + readyMessageDelay);
         }
         if (explainPort < 0 || explainPort > 65535) {
             throw new IllegalArgumentException(

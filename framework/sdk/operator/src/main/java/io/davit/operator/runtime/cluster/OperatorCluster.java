@@ -155,6 +155,7 @@ public final class OperatorCluster implements AutoCloseable {
                         beans.externalCallInterceptor(),
                         settings.pacing(),
                         settings.maxConcurrentCalls(),
+                        settings.readyMessageDelay(),
                         settings.stateKeySecret(),
                         beans.objectSettings()))
                 .toList();

@@ -18,6 +18,7 @@ import java.util.Set;
  * @param lease empty if leader election is disabled
  * @param controllerTokens the per-controller credentials
  * @param pacing how many of an operator's resources are disrupted at once
+ * @param readyMessageDelay how long a change of only the message of {@code Ready} may wait
  * @param stateKeySecret the Secret with the keys of the external state, or empty for the default
  * @param namespaceSelector a label selector for the namespaces in which resources are reconciled, or empty for all
  */
@@ -32,6 +33,7 @@ public record Settings(
         Optional<Lease> lease,
         ControllerTokens controllerTokens,
         Pacing pacing,
+        Duration readyMessageDelay,
         String stateKeySecret,
         String namespaceSelector) {
 
@@ -55,6 +57,7 @@ public record Settings(
                 lease,
                 controllerTokens,
                 Pacing.DEFAULT,
+                Duration.ofSeconds(10),
                 "",
                 "");
     }

@@ -8,39 +8,45 @@ import io.davit.operator.runtime.apply.Applier;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.reconcile.dependent.DependentCaches;
+import io.davit.operator.runtime.reconcile.dependent.ObjectId;
 import io.davit.operator.runtime.reconcile.disruption.StatefulSetMembers;
+import io.davit.operator.runtime.reconcile.reuse.ChangedDependent;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 
 /** Maps watch events to the resources to enqueue, with the reason. */
-record EventMapper(OwnershipMetadata metadata, Applier applier, EventRecorder events, BiConsumer<Key, String> enqueue) {
+record EventMapper(OwnershipMetadata metadata, Applier applier, EventRecorder events, ResourceQueue queue) {
 
     void onResourceChange(ObjectChange<HasMetadata> change) {
         if (change.after() == null) {
             events.forget(change.object());
         }
         if (triggersReconcile(change)) {
-            enqueue.accept(Key.of(change.object()), metadata.resourceKind().name() + " " + change.verb());
+            queue.enqueue(Key.of(change.object()), metadata.resourceKind().name() + " " + change.verb());
         }
     }
 
-    void onDependentChange(ObjectChange<? extends HasMetadata> change) {
+    void onDependentChange(ObjectChange<? extends HasMetadata> change, DependentCaches caches) {
         if (change.after() == null) {
             applier.forget(change.object());
         }
         metadata.findPrimaryKey(change.object())
-                .ifPresent(resource -> enqueue.accept(resource, Kind.describe(change.object()) + " " + change.verb()));
+                .ifPresent(resource -> queue.enqueueForObject(
+                        resource,
+                        Kind.describe(change.object()) + " " + change.verb(),
+                        new ChangedDependent(caches, ObjectId.of(change.object()))));
     }
 
     void onMemberPodChange(ObjectChange<Pod> change, InformerCache<StatefulSet> sets) {
         StatefulSetMembers.setOf(Key.of(change.object()))
                 .flatMap(sets::get)
                 .flatMap(metadata::findPrimaryKey)
-                .ifPresent(resource -> enqueue.accept(resource, Kind.describe(change.object()) + " " + change.verb()));
+                .ifPresent(resource ->
+                        queue.enqueueForObject(resource, Kind.describe(change.object()) + " " + change.verb(), null));
     }
 
     /** Returns whether a change triggers a reconciliation. Status-only changes do not. */

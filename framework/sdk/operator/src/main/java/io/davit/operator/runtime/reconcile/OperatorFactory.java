@@ -32,6 +32,7 @@ import io.davit.operator.runtime.reconcile.dependent.PartialObjects;
 import io.davit.operator.runtime.reconcile.dependent.Pruner;
 import io.davit.operator.runtime.reconcile.diagnosis.Diagnosis;
 import io.davit.operator.runtime.reconcile.diagnosis.PodCauses;
+import io.davit.operator.runtime.reconcile.diagnosis.PodLooks;
 import io.davit.operator.runtime.reconcile.disruption.DisruptionSlots;
 import io.davit.operator.runtime.reconcile.disruption.GuardedObjects;
 import io.davit.operator.runtime.reconcile.disruption.Guards;
@@ -211,13 +212,15 @@ final class OperatorFactory {
                 new MethodTimer(plan.name(), observations));
     }
 
-    RunningOperator newOperator(SharedRuntime shared, Pacing pacing, int maxConcurrentCalls) {
+    RunningOperator newOperator(
+            SharedRuntime shared, Pacing pacing, int maxConcurrentCalls, Duration readyMessageDelay) {
         CallLimiter limiter = new CallLimiter(maxConcurrentCalls, calls::enqueue);
         TargetConnections targets =
                 newTargetConnections(shared.leaderGuard()::isLeading, shared.workerPool(), (name, client) -> client);
         targets.registerMeters(shared.telemetry());
         ObjectSteps objects = newObjectSteps(targets);
         ResourceStates states = new ResourceStates();
+        PodLooks podLooks = new PodLooks(plan.name(), api.platform());
         ResultReporter reporter = new ResultReporter(
                 plan.name(),
                 new Explanations(),
@@ -242,7 +245,7 @@ final class OperatorFactory {
                 newProcedures(slots),
                 newRollouts(pacing, objects, slots, coordinator),
                 readiness,
-                new Diagnosis(plan, new PodCauses(plan, objects.placements(), events), statusWriter),
+                new Diagnosis(plan, new PodCauses(plan, objects.placements(), events, podLooks), statusWriter),
                 calls,
                 newTaskCopies(),
                 statusWriter);
@@ -262,18 +265,21 @@ final class OperatorFactory {
                 calls,
                 limiter,
                 statusWriter,
-                reporter);
+                reporter,
+                readyMessageDelay);
         ResourceQueue queue = new ResourceQueue(
                 plan.name(), caches, states, reconciler, reporter, newUnwatchedResources(), coordinator, shared);
         if (pacing.appliesTo(plan)) {
             coordinator.registerMeters(shared.telemetry(), shared.leaderGuard()::isLeading);
         }
         subscribe(queue, shared.eventRecorder());
+        podLooks.setEnqueueListener(queue::enqueue);
         return new RunningOperator(
                 plan,
                 caches,
                 queue,
                 calls,
+                podLooks,
                 reporter.explanations(),
                 objects.placements(),
                 cluster -> subscribe(cluster, queue, shared.eventRecorder()),
@@ -310,7 +316,7 @@ final class OperatorFactory {
     }
 
     private void subscribe(ResourceQueue queue, EventRecorder recorder) {
-        EventMapper mapper = new EventMapper(home.metadata(), home.applier(), recorder, queue::enqueue);
+        EventMapper mapper = new EventMapper(home.metadata(), home.applier(), recorder, queue);
         queue.subscribe();
         caches.resources().onChange(mapper::onResourceChange);
         caches.resources().onChange(new StatusChanges(plan.name(), statusWriter, queue::enqueue)::onResourceChange);
@@ -323,12 +329,12 @@ final class OperatorFactory {
     }
 
     private static void subscribe(ClusterObjects cluster, ResourceQueue queue, EventRecorder recorder) {
-        EventMapper mapper = new EventMapper(cluster.metadata(), cluster.applier(), recorder, queue::enqueue);
+        EventMapper mapper = new EventMapper(cluster.metadata(), cluster.applier(), recorder, queue);
         for (InformerCache<?> cache : cluster.dependents().caches()) {
-            cache.onChange(mapper::onDependentChange);
+            cache.onChange(change -> mapper.onDependentChange(change, cluster.dependents()));
             cache.onEviction(cluster.applier()::forget);
         }
-        cluster.related().onChange(queue::enqueue);
+        cluster.related().onChange((key, reason) -> queue.enqueueForObject(key, reason, null));
     }
 
     private TargetConnections newTargetConnections(

@@ -12,6 +12,7 @@ import io.davit.operator.runtime.reconcile.disruption.Deadlocks;
 import io.davit.operator.runtime.reconcile.disruption.Procedures;
 import io.davit.operator.runtime.reconcile.observation.Observations;
 import io.davit.operator.runtime.reconcile.observation.Observer;
+import io.davit.operator.runtime.reconcile.reuse.Reuse;
 import io.davit.operator.runtime.reconcile.rollout.RolloutPass;
 import io.davit.operator.runtime.reconcile.rollout.Rollouts;
 import io.davit.operator.runtime.reconcile.step.Annotations;
@@ -33,6 +34,7 @@ import io.davit.operator.runtime.reconcile.task.Tasks;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.davit.operator.runtime.status.StatusContent;
+import io.davit.operator.runtime.status.StatusTolerance;
 import io.davit.operator.runtime.status.StatusWrite;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -44,8 +46,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * Reconciles an existing resource: prepares it, runs each method's step, disrupts at most one member, prunes undesired objects and writes the status.
@@ -66,14 +69,23 @@ record Reconciliation(
         TaskCopies taskCopies,
         StatusWriter<HasMetadata> statusWriter) {
 
-    /** @param updated the response to the status write, if there was one */
-    record Result(Optional<HasMetadata> updated, Map<String, String> observedArguments, Report report) {}
+    /**
+     * @param mayDelayMessage whether the status is not written if only the message of {@code Ready} has changed
+     * @param reportConflicts whether a conflict is reported as a failure instead of restarting the reconciliation
+     */
+    record Occasion(Instant now, Reuse reuse, boolean mayDelayMessage, boolean reportConflicts) {}
 
-    /** @param reportConflicts whether a conflict is reported as a failure instead of restarting the reconciliation */
-    Result run(CurrentResource resource, MethodStates states, Instant now, boolean reportConflicts) {
-        taskCopies.restore(resource, now);
+    /** @param updated the response to the status write, if there was one */
+    record Result(
+            Optional<HasMetadata> updated,
+            Map<String, String> observedArguments,
+            Report report,
+            boolean messageDelayed) {}
+
+    Result run(CurrentResource resource, MethodStates states, Occasion occasion) {
+        taskCopies.restore(resource, occasion.now());
         procedures.storePendingDeferral(resource, states.members());
-        return new Run(resource, states, now, reportConflicts).run();
+        return new Run(resource, states, occasion).run();
     }
 
     /** Combines the outcomes of one reconciliation's steps. */
@@ -81,18 +93,18 @@ record Reconciliation(
         private final CurrentResource resource;
         private final MethodStates states;
         private final Instant now;
-        private final boolean reportConflicts;
+        private final Occasion occasion;
         private final Tasks tasks;
         private final Map<String, String> observedArguments = new LinkedHashMap<>();
         private ObjectSteps.Round round;
         private RolloutPass rollout = RolloutPass.NONE;
         private Report report = Report.EMPTY;
 
-        Run(CurrentResource resource, MethodStates states, Instant now, boolean reportConflicts) {
+        Run(CurrentResource resource, MethodStates states, Occasion occasion) {
             this.resource = resource;
             this.states = states;
-            this.now = now;
-            this.reportConflicts = reportConflicts;
+            this.now = occasion.now();
+            this.occasion = occasion;
             this.round = newRound();
             this.tasks =
                     new Tasks(states.tasks(), resource.get(), states.external().guard()::requireNewWorkPermitted);
@@ -104,11 +116,11 @@ record Reconciliation(
             if (Annotations.isPaused(resource.get())) {
                 backgroundWork.interruptLongRunningCalls(key);
                 add(Report.of(Annotations.PAUSE));
-                return writeStatus(begin(resource.get(), false), UnaryOperator.identity());
+                return writeStatus(begin(resource.get(), false), found -> new Diagnosis.Explained(found, true));
             }
             Preparation.Result prepared = preparation.run(resource, states, now);
             add(prepared.rejection());
-            attempt("adoption", () -> objects.adoptExisting(resource.get()));
+            attempt("adoption", () -> occasion.reuse().adopt(() -> objects.adoptExisting(resource.get())));
             if (!(prepared.resource() instanceof HasMetadata accepted)) {
                 return reportRejection(prepared.rejection().problems().getFirst());
             }
@@ -138,14 +150,9 @@ record Reconciliation(
         }
 
         private Report prune(StepScope scope) {
-            return objects.prune(
-                    resource.get(),
-                    scope,
-                    round,
-                    rollout.retention(() -> !objects.home()
-                            .pruner()
-                            .undesired(resource.get(), scope)
-                            .isEmpty()));
+            BooleanSupplier undesired = () -> objects.pruners().hasUndesired(resource.get(), scope);
+            return occasion.reuse()
+                    .prune(undesired, () -> objects.prune(resource.get(), scope, round, rollout.retention(undesired)));
         }
 
         private void runMethods(StepScope scope, Observations observations) {
@@ -180,12 +187,11 @@ record Reconciliation(
         }
 
         private StepOutcome runObjectStep(Step step, StepScope scope) {
+            ArgumentResolver.Body call = arguments -> step.selectsTarget()
+                    ? objects.selectTarget(arguments, scope, resource.get(), this::recordPlacement)
+                    : objects.run(arguments, scope, resource.get(), round);
             StepOutcome outcome = runStep(
-                    step,
-                    scope,
-                    arguments -> step.selectsTarget()
-                            ? objects.selectTarget(arguments, scope, resource.get(), this::recordPlacement)
-                            : objects.run(arguments, scope, resource.get(), round));
+                    step, scope, arguments -> occasion.reuse().run(arguments, resource.get(), round.desired(), call));
             StepResult result = rollout.qualify(step, outcome.result());
             Report rollback = plan.isGuarded(step) && result instanceof StepResult.Unknown
                     ? catching(step.name(), () -> round.membership().rollBack(step, scope, resource.get()))
@@ -268,7 +274,7 @@ record Reconciliation(
             });
         }
 
-        private Result writeStatus(StepScope scope, UnaryOperator<Report> explanation) {
+        private Result writeStatus(StepScope scope, Function<Report, Diagnosis.Explained> explanation) {
             ReportedStatus reported = ReportedStatus.of(plan, scope, statusWriter);
             // A resource stays ready during the calls that follow a restart, and keeps a status that depends on them.
             boolean presumedReady = scope.waitsOnlyForFirstCalls(report) && statusWriter.isReady(resource.get());
@@ -284,9 +290,10 @@ record Reconciliation(
                 Optional<HasMetadata> updated = rollout.condition()
                         .filter(any -> plan.writesStandardConditions())
                         .flatMap(pending -> statusWriter.addCondition(resource.get(), pending, now));
-                return new Result(updated, observedArguments, report);
+                return new Result(updated, observedArguments, report, false);
             }
-            report = objects.placements().nameTargets(explanation.apply(report), scope);
+            Diagnosis.Explained explained = explanation.apply(report);
+            report = objects.placements().nameTargets(explained.report(), scope);
             List<Condition> conditions = new ArrayList<>();
             if (plan.writesStandardConditions()) {
                 states.external().proofCondition(resource.get()).ifPresent(conditions::add);
@@ -300,13 +307,17 @@ record Reconciliation(
             Object status = reported.status() != null
                     ? reported.status()
                     : tasks.reportedStatus().orElse(null);
+            // The stored cause stays until this process has had its own look at the pods.
+            StatusTolerance tolerance = !explained.complete()
+                    ? StatusTolerance.REASON_AND_MESSAGE
+                    : occasion.mayDelayMessage() ? StatusTolerance.MESSAGE : StatusTolerance.NONE;
             StatusWrite<HasMetadata> write = statusWriter.write(
                     resource.get(),
-                    new StatusContent(status, conditions, reported.exhaustive(), report.problems()),
+                    new StatusContent(status, conditions, reported.exhaustive(), report.problems(), false, tolerance),
                     now);
             add(Report.retrying(write.rejections()));
             add(tasks.onStatusWritten(write));
-            return new Result(write.updated(), observedArguments, report);
+            return new Result(write.updated(), observedArguments, report, write.delayed() && explained.complete());
         }
 
         /** @param currentSpec whether the methods run, and with the spec that the resource has now */
@@ -357,7 +368,7 @@ record Reconciliation(
         }
 
         private Report checkConflict(Report next) {
-            return reportConflicts ? next : next.requireNoConflict();
+            return occasion.reportConflicts() ? next : next.requireNoConflict();
         }
     }
 }

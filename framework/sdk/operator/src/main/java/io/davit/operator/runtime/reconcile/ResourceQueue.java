@@ -7,6 +7,7 @@ import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.metrics.ReconcileOutcome;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
+import io.davit.operator.runtime.reconcile.reuse.ChangedDependent;
 import io.davit.operator.runtime.reconcile.rollout.RolloutCoordinator;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -145,9 +147,18 @@ public final class ResourceQueue {
         enqueue(key, reason, false);
     }
 
+    /** @param dependent the object that has changed; null if it is not one of the resource's dependents */
+    void enqueueForObject(Key key, String reason, @Nullable ChangedDependent dependent) {
+        enqueue(key, state -> state.recordObjectChange(reason, dependent));
+    }
+
     private void enqueue(Key key, String reason, boolean trigger) {
+        enqueue(key, state -> state.recordEnqueue(reason, trigger));
+    }
+
+    private void enqueue(Key key, Consumer<ResourceState> recorder) {
         if (started) {
-            states.recordEnqueue(key, reason, trigger);
+            states.record(key, recorder);
             loop.enqueue(key);
         }
     }

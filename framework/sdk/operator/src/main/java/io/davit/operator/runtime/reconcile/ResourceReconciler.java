@@ -11,11 +11,13 @@ import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.event.CredentialRedactor;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
+import io.davit.operator.runtime.reconcile.ResourceState.ObjectChanges;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.call.CallLimiter;
 import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage.Cause;
 import io.davit.operator.runtime.reconcile.finalization.Installation;
+import io.davit.operator.runtime.reconcile.reuse.Reuse;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
@@ -51,7 +53,8 @@ record ResourceReconciler(
         BackgroundWork backgroundWork,
         CallLimiter limiter,
         StatusWriter<HasMetadata> statusWriter,
-        ResultReporter reporter) {
+        ResultReporter reporter,
+        Duration readyMessageDelay) {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceReconciler.class);
 
     /** After this many consecutive conflicts, they are reported and retried with backoff. */
@@ -74,9 +77,10 @@ record ResourceReconciler(
         ResourceState state = states.getOrCreate(key);
         state.setReconciling(true);
         try {
+            Optional<ObjectChanges> changes = state.consumeObjectChanges();
             return resources
                     .get(key)
-                    .map(resource -> reconcileWatched(resource, now))
+                    .map(resource -> reconcileWatched(resource, changes, now))
                     .orElseGet(() -> reconcileUnwatched(key, now));
         } catch (StaleObjectException e) {
             if (!e.isCausedByAdoption()
@@ -125,7 +129,7 @@ record ResourceReconciler(
         reporter.forget(key);
     }
 
-    private ReconcileResult reconcileWatched(HasMetadata resource, Instant now) {
+    private ReconcileResult reconcileWatched(HasMetadata resource, Optional<ObjectChanges> changes, Instant now) {
         if (objects.placements().isConnecting(resource)) {
             return RETRY_WHEN_CONNECTED;
         }
@@ -139,9 +143,19 @@ record ResourceReconciler(
         if (!resource.isMarkedForDeletion()) {
             installation.adopt(current);
         }
+        Reuse reuse = new Reuse(
+                objects.placements(), reconciliation.rollouts().pacing().appliesTo(plan));
+        changes.ifPresent(each -> reuse.offer(each.lastResults(), current.get(), each.dependents(), now));
+        Instant messageDueAt = state.messageDueAt(now, readyMessageDelay);
+        Reconciliation.Occasion occasion = new Reconciliation.Occasion(
+                now,
+                reuse,
+                changes.isPresent() && now.isBefore(messageDueAt),
+                state.conflictCount() >= MAX_CONSECUTIVE_CONFLICTS);
         Reconciliation.Result result = resource.isMarkedForDeletion()
                 ? finalizeDeleted(current, methods, now)
-                : reconciliation.run(current, methods, now, state.conflictCount() >= MAX_CONSECUTIVE_CONFLICTS);
+                : reconciliation.run(current, methods, occasion);
+        state.setMessageDueAt(result.messageDelayed() ? messageDueAt : null);
         if (result.report().conflict() == null) {
             state.resetConflictCount();
         }
@@ -149,7 +163,25 @@ record ResourceReconciler(
         boolean changed = result.updated()
                 .filter(updated -> EventMapper.triggersReconcile(new ObjectChange<>(current.get(), updated)))
                 .isPresent();
-        return new ReconcileResult.Completed(resource, result.observedArguments(), result.report(), changed);
+        if (!changed && versionOf(current.get()).equals(versionOf(resource))) {
+            // The events of a rollout end when the resource becomes ready.
+            boolean active = result.report().hasProblems()
+                    || (changes.isPresent()
+                            && statusWriter.notReadySince(resource).isEmpty());
+            HasMetadata latest = result.updated().orElse(resource);
+            state.setLastResults(reuse.finish(
+                    latest,
+                    () -> result.updated().isPresent() && statusWriter.reportsDiffer(resource, latest),
+                    active,
+                    now));
+        }
+        Report report =
+                result.report().and(reuse.requeue()).and(Requeue.at(result.messageDelayed() ? messageDueAt : null));
+        return new ReconcileResult.Completed(resource, result.observedArguments(), report, changed);
+    }
+
+    private static String versionOf(HasMetadata resource) {
+        return resource.getMetadata().getResourceVersion();
     }
 
     private Reconciliation.Result finalizeDeleted(CurrentResource resource, MethodStates methods, Instant now) {
@@ -159,10 +191,11 @@ record ResourceReconciler(
                 .and(orphaning);
         if (!report.hasProblems()) {
             objects.forget(Key.of(resource.get()));
-            return new Reconciliation.Result(Optional.empty(), Map.of(), report);
+            return new Reconciliation.Result(Optional.empty(), Map.of(), report, false);
         }
         StatusWrite<HasMetadata> write = statusWriter.write(resource.get(), null, List.of(), report.problems(), now);
-        return new Reconciliation.Result(write.updated(), Map.of(), report.and(Report.retrying(write.rejections())));
+        return new Reconciliation.Result(
+                write.updated(), Map.of(), report.and(Report.retrying(write.rejections())), false);
     }
 
     /** Handles a resource that left the cache because it was deleted or no longer matches the selector. */

@@ -1,8 +1,13 @@
 package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.reconcile.reuse.ChangedDependent;
+import io.davit.operator.runtime.reconcile.reuse.LastResults;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +27,18 @@ final class ResourceState {
     private @Nullable MethodStates methodStates;
     private Instant rateWindowEnd = Instant.MIN;
     private int reconcileCountInWindow;
+    private boolean enqueuedForOtherCause;
+    private @Nullable Set<ChangedDependent> changedDependents;
+    private @Nullable LastResults lastResults;
+    private @Nullable Instant messageDueAt;
+
+    /**
+     * The only causes of a reconciliation are changes of dependents and related objects.
+     *
+     * @param lastResults what the last reconciliation has left, if anything
+     */
+    record ObjectChanges(
+            Set<ChangedDependent> dependents, @Nullable LastResults lastResults) {}
 
     /** Binds a new state to the resource. Returns false if it belongs to an earlier resource with the same name. */
     synchronized boolean bindToUid(String resourceUid) {
@@ -51,6 +68,45 @@ final class ResourceState {
             enqueueReason = explanation;
         }
         triggered |= trigger;
+        enqueuedForOtherCause = true;
+    }
+
+    /** Like {@link #recordEnqueue}, for a change of a dependent, or of another object if that is null. */
+    synchronized void recordObjectChange(String explanation, @Nullable ChangedDependent dependent) {
+        if (enqueueReason == null) {
+            enqueueReason = explanation;
+        }
+        if (changedDependents == null) {
+            changedDependents = new HashSet<>();
+        }
+        // Only results need them, so a standby replica does not collect them forever.
+        if (dependent != null && (reconciling || lastResults != null)) {
+            changedDependents.add(dependent);
+        }
+    }
+
+    /** Returns empty if the reconciliation has another cause. The last results are gone either way, in case it fails. */
+    synchronized Optional<ObjectChanges> consumeObjectChanges() {
+        Optional<ObjectChanges> changes = Optional.ofNullable(enqueuedForOtherCause ? null : changedDependents)
+                .map(dependents -> new ObjectChanges(dependents, lastResults));
+        enqueuedForOtherCause = false;
+        changedDependents = null;
+        lastResults = null;
+        return changes;
+    }
+
+    synchronized void setLastResults(@Nullable LastResults results) {
+        lastResults = results;
+    }
+
+    /** Returns when the message of {@code Ready} must be written, if it is outdated now. */
+    synchronized Instant messageDueAt(Instant now, Duration delay) {
+        return messageDueAt != null ? messageDueAt : now.plus(delay);
+    }
+
+    /** @param time null if the stored message is current */
+    synchronized void setMessageDueAt(@Nullable Instant time) {
+        messageDueAt = time;
     }
 
     /** Returns the state of the methods, which takes no memory for an operator without side effects. */

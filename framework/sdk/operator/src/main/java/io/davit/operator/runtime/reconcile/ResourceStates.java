@@ -4,6 +4,7 @@ import io.davit.operator.cache.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** The {@link ResourceState} of each of an operator's resources. */
 final class ResourceStates {
@@ -15,11 +16,11 @@ final class ResourceStates {
         return statesByKey.computeIfAbsent(key, any -> new ResourceState());
     }
 
-    /** Calls {@link ResourceState#recordEnqueue}, atomically with respect to {@link #reset}. */
-    void recordEnqueue(Key key, String reason, boolean trigger) {
+    /** Records why a resource is enqueued, atomically with respect to {@link #reset}. */
+    void record(Key key, Consumer<ResourceState> recorder) {
         statesByKey.compute(key, (any, existing) -> {
             ResourceState state = existing == null ? new ResourceState() : existing;
-            state.recordEnqueue(reason, trigger);
+            recorder.accept(state);
             return state;
         });
     }

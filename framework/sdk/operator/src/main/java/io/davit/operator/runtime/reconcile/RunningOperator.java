@@ -6,6 +6,7 @@ import io.davit.operator.runtime.explain.Explanations;
 import io.davit.operator.runtime.explain.ResourceReport;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
+import io.davit.operator.runtime.reconcile.diagnosis.PodLooks;
 import io.davit.operator.runtime.reconcile.placement.ClusterObjects;
 import io.davit.operator.runtime.reconcile.placement.Placements;
 import io.davit.operator.runtime.reconcile.placement.TargetConnections;
@@ -26,6 +27,7 @@ public final class RunningOperator implements AutoCloseable {
     private final OperatorCaches caches;
     private final ResourceQueue queue;
     private final BackgroundWork calls;
+    private final PodLooks podLooks;
     private final Explanations explanations;
     private final Placements placements;
     private final Consumer<ClusterObjects> targetSubscriber;
@@ -37,6 +39,7 @@ public final class RunningOperator implements AutoCloseable {
             OperatorCaches caches,
             ResourceQueue queue,
             BackgroundWork calls,
+            PodLooks podLooks,
             Explanations explanations,
             Placements placements,
             Consumer<ClusterObjects> targetSubscriber,
@@ -47,6 +50,7 @@ public final class RunningOperator implements AutoCloseable {
         this.caches = caches;
         this.queue = queue;
         this.calls = calls;
+        this.podLooks = podLooks;
         this.explanations = explanations;
         this.placements = placements;
         this.targetSubscriber = targetSubscriber;
@@ -125,6 +129,8 @@ public final class RunningOperator implements AutoCloseable {
         return targets().isIdle()
                 && queue.isIdle()
                 && calls.isIdle()
+                && podLooks.isIdle()
+                && queue.isIdle() // a look enqueues before it ends
                 && caches.served().allMatch(InformerCache::isCaughtUp);
     }
 
@@ -135,6 +141,7 @@ public final class RunningOperator implements AutoCloseable {
     @Override
     public void close() {
         queue.close();
+        podLooks.close();
         calls.stopAll();
         taskShutdown.storeOutcomes();
         caches.optionalKinds().close();

@@ -19,6 +19,7 @@ import io.davit.operator.runtime.workqueue.Backoff;
 import io.davit.operator.runtime.workqueue.ControllerLoop;
 import io.davit.operator.runtime.workqueue.WorkerPool;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -92,6 +93,7 @@ public record SharedRuntime(
             ExternalCallInterceptor externalCalls,
             Pacing pacing,
             int maxConcurrentCalls,
+            Duration readyMessageDelay,
             String stateKeySecret,
             ObjectSettings settings) {
         MethodInvoker invoker =
@@ -106,6 +108,6 @@ public record SharedRuntime(
                         settings,
                         eventRecorder,
                         clock)
-                .newOperator(this, pacing, maxConcurrentCalls);
+                .newOperator(this, pacing, maxConcurrentCalls, readyMessageDelay);
     }
 }

@@ -12,6 +12,7 @@ import io.davit.operator.runtime.reconcile.task.Tasks;
 import io.davit.operator.runtime.state.InstallationMark;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.StatusContent;
+import io.davit.operator.runtime.status.StatusTolerance;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
@@ -100,7 +101,12 @@ record UnselectedResources(
                 .write(
                         resource.get(),
                         new StatusContent(
-                                tasks.reportedStatus().orElse(null), tasks.conditions(), false, problems, true),
+                                tasks.reportedStatus().orElse(null),
+                                tasks.conditions(),
+                                false,
+                                problems,
+                                true,
+                                StatusTolerance.NONE),
                         now)
                 .updated()
                 .ifPresent(resource::wrote);

@@ -17,13 +17,14 @@ public record StatusContent(
         List<Condition> conditions,
         boolean exhaustive,
         List<Problem> problems,
-        boolean conditional) {
+        boolean conditional,
+        StatusTolerance tolerance) {
     public StatusContent(
             @Nullable Object status, List<Condition> conditions, boolean exhaustive, List<Problem> problems) {
-        this(status, conditions, exhaustive, problems, false);
+        this(status, conditions, exhaustive, problems, false, StatusTolerance.NONE);
     }
 
     StatusContent with(List<Condition> otherConditions, List<Problem> otherProblems) {
-        return new StatusContent(status, otherConditions, exhaustive, otherProblems, conditional);
+        return new StatusContent(status, otherConditions, exhaustive, otherProblems, conditional, tolerance);
     }
 }

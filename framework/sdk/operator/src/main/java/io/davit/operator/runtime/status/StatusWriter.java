@@ -52,6 +52,10 @@ public final class StatusWriter<P extends HasMetadata> {
     private final UndeclaredFields undeclaredFields;
     private final Consumer<? super P> beforeWrite;
     private final Set<String> preservedConditionTypes;
+
+    /** The conditions that are derived from the problems of a reconciliation. */
+    private final Set<String> standardTypes = new HashSet<>(MANAGED_CONDITION_TYPES);
+
     private volatile boolean storesConditions;
 
     public StatusWriter(ApiClient api, Kind<P> kind, String manager) {
@@ -76,6 +80,7 @@ public final class StatusWriter<P extends HasMetadata> {
         this.api = api;
         this.kind = kind;
         this.fieldManager = fieldManager;
+        standardTypes.add(SharedReadiness.conditionType(fieldManager));
         this.undeclaredFields = new UndeclaredFields(kind.plural());
         this.statusClass = StatusClass.of(kind.type());
         this.readableConditions = new ReadableConditions(api, statusClass);
@@ -161,8 +166,25 @@ public final class StatusWriter<P extends HasMetadata> {
 
     public StatusWrite<P> write(P resource, StatusContent content, Instant now) {
         List<Problem> rejections = new ArrayList<>();
-        Optional<P> updated = writeAcceptedParts(resource, content, now, rejections::add);
-        return new StatusWrite<>(updated, rejections);
+        StatusWrite<P> write = writeAcceptedParts(resource, content, now, rejections::add);
+        return new StatusWrite<>(write.updated(), rejections, write.delayed());
+    }
+
+    /** Returns whether two versions of a resource differ in what its methods report. */
+    public boolean reportsDiffer(P one, P other) {
+        return !reportedPartOf(one).equals(reportedPartOf(other));
+    }
+
+    private ObjectNode reportedPartOf(P resource) {
+        ObjectNode status = currentStatus(resource);
+        if (policy.writesStandardConditions()) {
+            status.remove(UndeclaredFields.OBSERVED_GENERATION_FIELD);
+            if (status.get(UndeclaredFields.CONDITIONS_FIELD) instanceof ArrayNode conditions) {
+                conditions.removeIf(
+                        each -> standardTypes.contains(each.path("type").asText()));
+            }
+        }
+        return status;
     }
 
     /** Adds a condition to the status of a ready resource, unless that has one of its type, and keeps everything else. */
@@ -179,9 +201,10 @@ public final class StatusWriter<P extends HasMetadata> {
                 .updated();
     }
 
-    private Optional<P> writeAcceptedParts(P resource, StatusContent content, Instant now, Consumer<Problem> failures) {
+    private StatusWrite<P> writeAcceptedParts(
+            P resource, StatusContent content, Instant now, Consumer<Problem> failures) {
         if (!(resource instanceof CustomResource<?, ?>)) {
-            return Optional.empty(); // the status of a built-in kind is its own controller's
+            return StatusWrite.skipped(false); // the status of a built-in kind is its own controller's
         }
         List<Problem> all = new ArrayList<>(content.problems());
         Consumer<String> invalid = message -> {
@@ -202,7 +225,10 @@ public final class StatusWriter<P extends HasMetadata> {
                 boolean exhaustive =
                         content.exhaustive() && all.size() == content.problems().size();
                 return applyWithOtherOperators(
-                        resource, stored, new StatusContent(values, kept, exhaustive, all, content.conditional()), now);
+                        resource,
+                        stored,
+                        new StatusContent(values, kept, exhaustive, all, content.conditional(), content.tolerance()),
+                        now);
             } catch (KubernetesClientException | IllegalArgumentException e) {
                 if (e instanceof KubernetesClientException rejection && rejection.getCode() == 404) {
                     Optional<Problem> missing = findMissingSubresourceProblem(resource);
@@ -210,7 +236,7 @@ public final class StatusWriter<P extends HasMetadata> {
                         throw new StaleObjectException(Kind.describe(resource));
                     }
                     missing.ifPresent(failures);
-                    return Optional.empty();
+                    return StatusWrite.skipped(false);
                 }
                 if (e instanceof KubernetesClientException conflict
                         && conflict.getCode() == 409
@@ -326,7 +352,7 @@ public final class StatusWriter<P extends HasMetadata> {
                 : Optional.empty();
     }
 
-    private Optional<P> applyWithOtherOperators(
+    private StatusWrite<P> applyWithOtherOperators(
             P resource, List<Condition> stored, StatusContent content, Instant now) {
         StatusManagers managers = StatusManagers.of(resource);
         if (!policy.sharesReadiness(managers)) {
@@ -404,7 +430,7 @@ public final class StatusWriter<P extends HasMetadata> {
         }
     }
 
-    private Optional<P> applyIfChanged(P resource, List<Condition> stored, StatusContent content, Instant now) {
+    private StatusWrite<P> applyIfChanged(P resource, List<Condition> stored, StatusContent content, Instant now) {
         ObjectNode existing = currentStatus(resource);
         ObjectNode desired =
                 content.status() == null ? existing.deepCopy() : (ObjectNode) api.valueTree(content.status());
@@ -419,8 +445,11 @@ public final class StatusWriter<P extends HasMetadata> {
             if (!writesReady) {
                 storesConditions = false;
             }
-            if (normalizeForComparison(desired, managedTypes).equals(normalizeForComparison(existing, managedTypes))) {
-                return Optional.empty();
+            ObjectNode wanted = normalizeForComparison(desired, managedTypes);
+            ObjectNode found = normalizeForComparison(existing, managedTypes);
+            boolean unchanged = wanted.equals(found);
+            if (unchanged || (writesReady && content.tolerance().covers(wanted, found, standardTypes))) {
+                return StatusWrite.skipped(!unchanged);
             }
             requireReadable(desired, content);
             current = withoutObsoleteConditions(current, desired);
@@ -433,7 +462,7 @@ public final class StatusWriter<P extends HasMetadata> {
                         && !desired.path(UndeclaredFields.CONDITIONS_FIELD).isEmpty()) {
                     undeclaredFields.omitField(UndeclaredFields.CONDITIONS_FIELD, now);
                 }
-                return Optional.of(withoutObsoleteConditions(response, desired));
+                return new StatusWrite<>(Optional.of(withoutObsoleteConditions(response, desired)), List.of(), false);
             } catch (KubernetesClientException e) {
                 if (attempt == MAX_APPLY_ATTEMPTS
                         || !undeclaredFields.recordRejectedFields(String.valueOf(e.getMessage()), now)) {

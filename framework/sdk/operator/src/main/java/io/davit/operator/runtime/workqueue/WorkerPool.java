@@ -1,7 +1,9 @@
 package io.davit.operator.runtime.workqueue;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.schedule.Platform;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -43,6 +45,12 @@ public final class WorkerPool {
             (fromBacklog ? backlogQueue : highPriorityQueue).add(flow, resource, new Work(flow, resource, action));
             startWorkers();
         }
+    }
+
+    /** Queues an action for an object, outside of any work queue. */
+    public void submit(String controller, Key object, Runnable action) {
+        FairQueue.Flow flow = new FairQueue.Flow(controller, Objects.toString(object.namespace(), ""));
+        add(flow, action, false, action);
     }
 
     /** Promotes a changed resource from the backlog to normal priority. */
@@ -90,6 +98,11 @@ public final class WorkerPool {
 
     public synchronized int queueDepth() {
         return highPriorityQueue.size() + backlogQueue.size();
+    }
+
+    /** Returns whether no action is queued or running. */
+    public synchronized boolean isIdle() {
+        return activeWorkerCount == 0 && queueDepth() == 0;
     }
 
     public synchronized int activeWorkerCount() {

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** An object in a target behaves as it does at home. */
@@ -192,6 +193,46 @@ class TargetObjectsTest extends TargetFixture {
         createReady("a", "eu");
         assertThat(eu.object(ConfigMap.class, "a").require().getMetadata().getUid())
                 .isEqualTo(uid);
+    }
+
+    @Operator
+    static class Counting {
+        static final AtomicInteger CALLS = new AtomicInteger();
+
+        @TargetCluster
+        String region(Site site) {
+            return site.getSpec().note();
+        }
+
+        @Desired(in = "region")
+        Deployment server(Site site) {
+            CALLS.incrementAndGet();
+            return site.workload(Deployment.class, "");
+        }
+    }
+
+    @Test
+    void statusChangeCallsNoMethodButDriftDoes() {
+        start(Counting.class, "davit.operator.ready-message-delay=0s");
+        create("a", "eu");
+        awaitCondition("a", "has not observed");
+        annotate("a", "team", "shop"); // the first reconciliation has recorded the placement, and left no results
+        awaitIdle();
+        Counting.CALLS.set(0);
+
+        eu.object(Deployment.class, "a")
+                .editStatus(it -> it.edit()
+                        .withNewStatus()
+                        .withObservedGeneration(1L)
+                        .endStatus()
+                        .build());
+        awaitCondition("a", "0 of 1 replicas are updated");
+        assertThat(Counting.CALLS).hasValue(0);
+
+        eu.object(Deployment.class, "a").patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"replicas\": 5}}");
+        TestServer.await(
+                "the drift is reverted",
+                () -> eu.object(Deployment.class, "a").require().getSpec().getReplicas() == 1);
     }
 
     @Operator(orderedTeardown = true)

@@ -37,9 +37,9 @@ class ResourceStateTest {
     @Test
     void resetKeepsOnlyTheFirstReasonAndAnyTriggerOfAQueuedReconciliation() {
         states.getOrCreate(KEY).markWatched();
-        states.recordEnqueue(KEY, "first", false);
-        states.recordEnqueue(KEY, "second", true);
-        states.recordEnqueue(KEY, "third", false);
+        states.record(KEY, each -> each.recordEnqueue("first", false));
+        states.record(KEY, each -> each.recordEnqueue("second", true));
+        states.record(KEY, each -> each.recordEnqueue("third", false));
 
         states.reset(KEY);
 
@@ -56,7 +56,7 @@ class ResourceStateTest {
     @Test
     void onlyTheStateOfAReconciledResourceExpires() {
         states.getOrCreate(KEY).bindToUid("1");
-        states.recordEnqueue(new Key("shop", "queued"), "added", false);
+        states.record(new Key("shop", "queued"), each -> each.recordEnqueue("added", false));
 
         assertThat(states.expireAll()).containsExactly(KEY);
     }

@@ -52,6 +52,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class SteppedOperator implements AfterEachCallback {
 
     public static final Duration FIRST_BACKOFF = Duration.ofSeconds(10);
+    public static final Duration MESSAGE_DELAY = Duration.ofSeconds(4);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_STEPS = 20;
@@ -100,6 +101,7 @@ public final class SteppedOperator implements AfterEachCallback {
                         ExternalCallInterceptor.NONE,
                         pacing,
                         maxConcurrentCalls,
+                        MESSAGE_DELAY,
                         namespace.name() + "/key",
                         ObjectSettings.NONE);
         caches = running().discoverCaches();
@@ -196,6 +198,18 @@ public final class SteppedOperator implements AfterEachCallback {
 
     public void awaitCalls() {
         TestServer.await("the calls have ended", running().calls()::isIdle);
+    }
+
+    public void awaitPodLooks() {
+        TestServer.await(
+                "the looks at pods have ended",
+                reconciler().reconciliation().diagnosis().podCauses().looks()::isIdle);
+    }
+
+    /** Waits until the {@linkplain #startQueue running queue} has handled all changes so far. */
+    public void awaitIdle() {
+        awaitCaches();
+        Await.atMost(TIMEOUT).during(Duration.ofMillis(100)).until(running()::isIdle);
     }
 
     ReconcileResult attempt(String name) {

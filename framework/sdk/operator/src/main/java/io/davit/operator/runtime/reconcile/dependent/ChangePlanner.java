@@ -134,9 +134,19 @@ public record ChangePlanner(
                 : CommonMetadataWriter.addTo(object, arguments.resource(), commonMetadata, api);
     }
 
-    private void claim(Kind<?> kind, Key key, String method, Map<String, String> claims) {
+    /** Claims an object for a method that is not called. Returns false if another method has returned it. */
+    public boolean tryClaim(Step step, ObjectId object, DesiredRound round) {
+        Kind<?> kind = Kind.of(object.type().asSubclass(HasMetadata.class));
+        return round.claims().putIfAbsent(claimOf(kind, object.key()), invoker.qualifiedName(step)) == null;
+    }
+
+    private String claimOf(Kind<?> kind, Key key) {
         String cluster = metadata.location() instanceof Location.InTarget target ? target.name() : "";
-        String other = claims.putIfAbsent(cluster + " " + kind.apiVersion() + " " + kind.name() + " " + key, method);
+        return cluster + " " + kind.apiVersion() + " " + kind.name() + " " + key;
+    }
+
+    private void claim(Kind<?> kind, Key key, String method, Map<String, String> claims) {
+        String other = claims.putIfAbsent(claimOf(kind, key), method);
         if (other != null && !other.equals(method)) {
             throw new InvalidResultException("%s and %s both return %s; give them different names"
                     .formatted(other, method, kind.describe(key.namespace(), key.name())));

@@ -27,11 +27,14 @@ import java.util.function.Supplier;
 /** Completes the problems of a resource that is not ready, for someone who must repair it. */
 public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusWriter<HasMetadata> statusWriter) {
 
+    /** @param complete false while a first look at pods, whose result the stored status may have, has not ended */
+    public record Explained(Report report, boolean complete) {}
+
     /** Returns the report with the causes first, followed by their remedy, and then by their consequences. */
-    public Report explain(Report report, StepScope scope, HasMetadata stored, Membership membership) {
+    public Explained explain(Report report, StepScope scope, HasMetadata stored, Membership membership) {
         if (!report.hasProblems()) {
             forget(Key.of(stored));
-            return report;
+            return new Explained(report, true);
         }
         Supplier<Instant> notReadySince =
                 () -> statusWriter.notReadySince(stored).orElse(scope.now());
@@ -54,8 +57,10 @@ public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusWriter<Has
                 .flatMap(cause -> describeMissingPermission(cause).stream())
                 .limit(1)
                 .forEach(problems::add);
-        return report.withProblems(RepeatedFailures.merge(ProblemOrder.sort(causes, problems)))
-                .and(found.requeue());
+        return new Explained(
+                report.withProblems(RepeatedFailures.merge(ProblemOrder.sort(causes, problems)))
+                        .and(found.requeue()),
+                found.causes().stream().noneMatch(cause -> cause.finding() instanceof Finding.Unknown));
     }
 
     public void forget(Key resource) {

@@ -9,21 +9,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The latest look at the pods of an object that is not ready. Pods are not watched, so it is repeated: soon after the
- * object's status has changed, and otherwise less and less often. All methods are pure.
+ * object's status has changed, and otherwise less and less often.
  *
  * @param since when this generation of the object was first seen not ready
  * @param time that of the latest look; null before the first
  * @param resourceVersion the object's at that time
  */
-record Inspection(long generation, Instant since, @Nullable Instant time, String resourceVersion, Finding finding) {
+record Inspection(
+        long generation, Instant since, @Nullable Instant time, String resourceVersion, LatestFinding finding) {
 
     /** Most pods start within this time, and then cost no request. */
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(10);
 
     private static final Duration MAX_INTERVAL = Duration.ofMinutes(5);
 
-    static Inspection begin(HasMetadata object, Instant since) {
-        return new Inspection(generationOf(object), since, null, "", Finding.NONE);
+    static Inspection begin(HasMetadata object, Instant since, Instant now) {
+        Finding initial = now.isBefore(since.plus(MIN_INTERVAL)) ? Finding.NONE : new Finding.Unknown();
+        return new Inspection(generationOf(object), since, null, "", new LatestFinding(initial));
     }
 
     boolean isOf(HasMetadata object) {
@@ -39,8 +41,8 @@ record Inspection(long generation, Instant since, @Nullable Instant time, String
         return time.plusSeconds(Math.clamp(seconds, MIN_INTERVAL.toSeconds(), MAX_INTERVAL.toSeconds()));
     }
 
-    Inspection with(HasMetadata object, Finding latest, Instant now) {
-        return new Inspection(generation, since, now, object.getMetadata().getResourceVersion(), latest);
+    Inspection repeated(HasMetadata object, Instant now) {
+        return new Inspection(generation, since, now, object.getMetadata().getResourceVersion(), finding);
     }
 
     private static long generationOf(HasMetadata object) {

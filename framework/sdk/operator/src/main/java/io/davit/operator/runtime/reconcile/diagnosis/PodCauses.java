@@ -6,9 +6,12 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.event.CredentialRedactor;
 import io.davit.operator.runtime.reconcile.diagnosis.PodInspector.Finding;
 import io.davit.operator.runtime.reconcile.placement.ClusterObjects;
 import io.davit.operator.runtime.reconcile.placement.Placements;
+import io.davit.operator.runtime.reconcile.step.CheckedObjects;
 import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
@@ -18,13 +21,18 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds the pods' own reasons for a resource's pods and workloads that are not ready. It is thread-safe. */
 public final class PodCauses {
+    private static final Logger LOG = LoggerFactory.getLogger(PodCauses.class);
 
     /** Limits the requests for a resource with many objects, whose pods tend to fail alike. */
     private static final int MAX_OBJECTS = 5;
@@ -40,37 +48,51 @@ public final class PodCauses {
     private final OperatorPlan plan;
     private final Placements placements;
     private final Events events;
+    private final PodLooks looks;
     private final Map<Key, Map<String, Inspection>> inspectionsByResource = new ConcurrentHashMap<>();
 
-    public PodCauses(OperatorPlan plan, Placements placements, Events events) {
+    public PodCauses(OperatorPlan plan, Placements placements, Events events, PodLooks looks) {
         this.plan = plan;
         this.placements = placements;
         this.events = events;
+        this.looks = looks;
     }
 
-    /** @param notReadySince when the resource stopped being ready, which a restart of the operator does not forget */
+    public PodLooks looks() {
+        return looks;
+    }
+
+    /**
+     * Returns what is known, and queues the looks that are due. It sends no request.
+     *
+     * @param notReadySince when the resource stopped being ready, which a restart of the operator does not forget
+     */
     Result find(StepScope scope, Supplier<Instant> notReadySince) {
         Key key = Key.of(scope.resource());
         Map<String, Inspection> before = inspectionsByResource.getOrDefault(key, Map.of());
         Map<String, Inspection> after = new HashMap<>();
         List<Cause> causes = new ArrayList<>();
+        Map<LatestFinding, Unready> due = new LinkedHashMap<>();
         Requeue requeue = Requeue.NEVER;
         for (Unready unready : findUnready(scope)) {
             HasMetadata object = unready.object();
             Inspection inspection = before.get(object.getMetadata().getUid());
             if (inspection == null || !inspection.isOf(object)) {
-                inspection = Inspection.begin(object, before.isEmpty() ? notReadySince.get() : scope.now());
+                inspection =
+                        Inspection.begin(object, before.isEmpty() ? notReadySince.get() : scope.now(), scope.now());
             }
             if (!scope.now().isBefore(inspection.dueAt(object))) {
-                inspection = inspection.with(object, inspect(scope, unready), scope.now());
+                inspection = inspection.repeated(object, scope.now());
+                due.put(inspection.finding(), unready);
             }
             after.put(object.getMetadata().getUid(), inspection);
-            causes.add(new Cause(unready.step(), object, inspection.finding()));
+            causes.add(new Cause(unready.step(), object, inspection.finding().get()));
             if (!isFinal(unready, inspection)) {
                 requeue = requeue.and(Requeue.at(inspection.dueAt(object)));
             }
         }
         inspectionsByResource.compute(key, (any, old) -> after.isEmpty() ? null : after);
+        due.forEach((finding, unready) -> queueLook(scope.resource(), unready, finding, scope.now()));
         return new Result(causes, requeue);
     }
 
@@ -85,14 +107,34 @@ public final class PodCauses {
                 && Readiness.notReadyReason(job).isPresent();
     }
 
-    private Finding inspect(StepScope scope, Unready unready) {
-        Finding finding = new PodInspector(unready.api()).inspect(unready.object(), scope.now());
-        if (finding instanceof Finding.Faulty faulty) {
-            String reason = faulty.fault().reason();
-            events.rateLimitedBy(scope.resource().getMetadata().getUid() + "/" + reason)
-                    .warning(scope.resource(), reason, faulty.message());
+    private void queueLook(HasMetadata resource, Unready unready, LatestFinding latest, Instant now) {
+        if (latest.beginLook()) {
+            looks.submit(
+                    Key.of(resource),
+                    () -> isWanted(Key.of(resource), latest) && latest.endLook(inspect(resource, unready, now)));
         }
-        return finding;
+    }
+
+    /** The object may have become ready, or got a new generation, while its look was queued. */
+    private boolean isWanted(Key resource, LatestFinding latest) {
+        return inspectionsByResource.getOrDefault(resource, Map.of()).values().stream()
+                .anyMatch(inspection -> inspection.finding().equals(latest));
+    }
+
+    private Finding inspect(HasMetadata resource, Unready unready, Instant now) {
+        try {
+            Finding finding = new PodInspector(unready.api()).inspect(unready.object(), now);
+            if (finding instanceof Finding.Faulty faulty) {
+                String reason = faulty.fault().reason();
+                events.rateLimitedBy(resource.getMetadata().getUid() + "/" + reason)
+                        .warning(resource, reason, faulty.message());
+            }
+            return finding;
+        } catch (RuntimeException e) {
+            CredentialRedactor.logRedactedWarning(
+                    LOG, "Could not inspect the pods of " + Kind.describe(unready.object()), e);
+            return Finding.NONE;
+        }
     }
 
     /** The objects of a method that waits count too, because their pods may be what it waits for. */
@@ -101,7 +143,7 @@ public final class PodCauses {
                 .filter(step ->
                         step.returnsWorkload() && step.desiredAnnotation().awaited())
                 .flatMap(step -> placements.findAvailableClusterOf(step, scope.resource()).stream()
-                        .flatMap(cluster -> objectsOf(step, scope, cluster).stream()
+                        .flatMap(cluster -> candidatesOf(step, scope, cluster)
                                 .map(object -> new Unready(step, object, cluster.api()))))
                 .filter(each -> PodInspector.isInspectable(each.object())
                         && !each.object().isMarkedForDeletion()
@@ -110,10 +152,14 @@ public final class PodCauses {
                 .toList();
     }
 
-    private static List<? extends HasMetadata> objectsOf(Step step, StepScope scope, ClusterObjects cluster) {
-        return scope.resultOf(step.name()) instanceof StepResult.Objects result
-                ? result.objects()
-                : cluster.dependents().listDependents(scope.resource(), step);
+    private Stream<? extends HasMetadata> candidatesOf(Step step, StepScope scope, ClusterObjects cluster) {
+        if (!(scope.resultOf(step.name()) instanceof StepResult.Objects result)) {
+            return cluster.dependents().listDependents(scope.resource(), step).stream();
+        }
+        return result.objects() instanceof CheckedObjects checked
+                        && plan.findReadinessStep(step).isEmpty()
+                ? checked.unready()
+                : result.objects().stream();
     }
 
     private static boolean isUnready(Unready candidate) {

@@ -35,6 +35,9 @@ record PodInspector(ApiClient api) {
 
         Finding NONE = new None();
 
+        /** The first look is overdue, as after a restart, and has not ended. */
+        record Unknown() implements Finding {}
+
         /** Its pods report no fault. */
         record None() implements Finding {}
 

@@ -55,6 +55,15 @@ public record Pruners(Placements placements) {
         return report;
     }
 
+    /** Returns whether the available clusters have objects that are no longer desired, even if they are still in use. */
+    public boolean hasUndesired(HasMetadata owner, StepScope scope) {
+        return Stream.concat(Stream.of(atHome(owner)), cachedInTargets(owner).stream())
+                .anyMatch(each -> !each.pruner()
+                        .planner()
+                        .prune(owner, scope, each.objects())
+                        .isEmpty());
+    }
+
     /** See {@link Pruner#pruneEventually}. */
     public Report pruneEventually(HasMetadata owner, StepScope scope) {
         return Report.of(Stream.concat(Stream.of(atHome(owner)), cachedInTargets(owner).stream())

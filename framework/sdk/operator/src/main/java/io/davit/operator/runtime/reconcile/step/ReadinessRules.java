@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -26,10 +27,12 @@ public record ReadinessRules(
         List<Report> reports = new ArrayList<>();
         for (Step step : plan.steps()) {
             if (step.role() != Role.RELATED && scope.resultOf(step.name()) instanceof StepResult.Objects result) {
-                reports.add(mergeWaits(Report.of(result.objects().stream()
-                        .map(object -> check(
-                                scope, step, object, step.desiredAnnotation().awaited()))
-                        .toList())));
+                Function<HasMetadata, Report> check = object ->
+                        check(scope, step, object, step.desiredAnnotation().awaited());
+                reports.add(mergeWaits(Report.of(
+                        result.objects() instanceof CheckedObjects known
+                                ? known.check(check)
+                                : result.objects().stream().map(check).toList())));
             }
         }
         return Report.of(reports);

@@ -8,6 +8,7 @@ import io.davit.operator.Observed;
 import io.davit.operator.Operator;
 import io.davit.operator.Ready;
 import io.davit.operator.Template;
+import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.reconcile.Site;
 import io.davit.operator.runtime.reconcile.SteppedOperator;
 import io.davit.operator.runtime.reconcile.TestNamespace;
@@ -22,6 +23,8 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,6 +100,68 @@ class DiagnosisTest {
                 .isEqualTo(
                         "ImagePullBackOff server: Pod a-1: ImagePullBackOff: container main cannot pull the image app");
         namespace.awaitEvent("Warning ImagePullBackOff Pod a-1");
+    }
+
+    @Test
+    void looksThatHangDelayNoReconciliationAndTheQueuedOnesEndWithTheirCause() {
+        operator.start(new Sites());
+        List<String> sites = List.of("a", "b", "c", "d", "e");
+        for (String site : sites) {
+            namespace.createSite(site, 1);
+            operator.settle(site);
+            namespace.setAvailable(site, false);
+            operator.settle(site);
+        }
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        AtomicInteger lists = hangPodListsUntil(answered);
+        operator.advance(FIRST_LOOK);
+        sites.forEach(operator::reconcile);
+        TestServer.await("two looks have begun", () -> lists.get() == 2);
+
+        for (String site : sites) {
+            namespace.setAvailable(site, true);
+            operator.reconcile(site);
+            assertThat(namespace.condition(site, "Ready")).startsWith("True");
+        }
+        answered.complete(null);
+        operator.awaitPodLooks();
+
+        assertThat(lists).hasValue(2);
+    }
+
+    @Test
+    void keepsTheStoredCauseAfterARestartUntilItsOwnLookHasEnded() {
+        installDeployment();
+        createPod("a-1", "a-hash", PULL_FAILURE);
+        problemsAfter(FIRST_LOOK);
+        operator.start(new Sites());
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        hangPodListsUntil(answered);
+        namespace.purge(Pod.class, "a-1");
+
+        operator.startQueue();
+        TestServer.await(
+                "it is reconciled",
+                () -> operator.running()
+                        .explanations()
+                        .find(namespace.key("a").toString())
+                        .isPresent());
+        assertThat(namespace.condition("a", "Ready")).startsWith("False ImagePullBackOff");
+
+        answered.complete(null);
+        operator.awaitIdle();
+        assertThat(namespace.condition("a", "Ready")).startsWith("False Progressing");
+    }
+
+    private AtomicInteger hangPodListsUntil(CompletableFuture<Void> answered) {
+        AtomicInteger lists = new AtomicInteger();
+        namespace.onRequest(request -> {
+            if (request.contains("/pods?")) {
+                lists.incrementAndGet();
+                answered.join();
+            }
+        });
+        return lists;
     }
 
     @Test
@@ -268,6 +333,8 @@ class DiagnosisTest {
 
     private List<String> problemsAfter(Duration time) {
         operator.advance(time);
+        operator.reconcile("a");
+        operator.awaitPodLooks();
         return operator.problemsOf(operator.reconcile("a"));
     }
 
