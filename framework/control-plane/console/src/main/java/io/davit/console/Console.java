@@ -99,7 +99,7 @@ public final class Console implements Frontend, Authenticator {
 
         @Override
         public ObjectNode consoleInfo() {
-            return Json.object().put("local", false);
+            return Json.object().put("local", false).put("explains", queryHandler.explains());
         }
 
         @Override

@@ -149,7 +149,7 @@ public final class LocalConsole implements AutoCloseable {
 
         @Override
         public ObjectNode consoleInfo() {
-            return Json.object().put("local", true);
+            return Json.object().put("local", true).put("explains", queryHandler.explains());
         }
 
         @Override

@@ -17,4 +17,9 @@ public interface QueryHandler {
      * @throws io.davit.model.error.ApiException if the query is invalid or has no result
      */
     JsonNode handle(String topic, Query query, Visitor visitor);
+
+    /** Returns whether it explains pods, nodes, connections and policies. If not, the page omits those views. */
+    default boolean explains() {
+        return true;
+    }
 }

@@ -141,8 +141,12 @@ public final class RawApiClient implements AutoCloseable {
             return response.body();
         }
         try (InputStream rejection = response.body()) {
-            throw new ClientException(server() + " responded with " + response.code() + ": "
-                    + Json.parse(rejection.readAllBytes()).path("message").asString(""));
+            throw new ClientException(
+                    response.code(),
+                    server() + " responded with " + response.code() + ": "
+                            + Json.parse(rejection.readAllBytes())
+                                    .path("message")
+                                    .asString(""));
         } catch (IOException | ApiException e) {
             throw nonJsonResponseError(response.code());
         }

@@ -1,5 +1,7 @@
 package io.davit.admin.history;
 
+import io.davit.patch.diff.FieldChange;
+import io.davit.patch.diff.FieldManager;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,8 @@
 package io.davit.admin.history;
 
+import io.davit.patch.diff.FieldChange;
+import io.davit.patch.diff.FieldChangeFormatter;
+import io.davit.patch.diff.FieldManager;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 

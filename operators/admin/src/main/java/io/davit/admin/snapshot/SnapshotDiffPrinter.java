@@ -1,6 +1,6 @@
 package io.davit.admin.snapshot;
 
-import io.davit.admin.history.FieldChangeFormatter;
+import io.davit.patch.diff.FieldChangeFormatter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;

@@ -1,6 +1,7 @@
 package io.davit.app.console;
 
 import io.davit.admin.client.ClientConfig;
+import io.davit.admin.client.ClientException;
 import io.davit.admin.client.RawApiClient;
 import io.davit.admission.cluster.ClusterReader;
 import io.davit.admission.library.BuiltInPolicies;
@@ -34,6 +35,7 @@ import io.davit.scheduler.explanation.SchedulingExplanation;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -75,11 +77,23 @@ public record ConsoleExplanations(
                                                     Reason.NOT_FOUND,
                                                     Json.quote(query.firstValue("name")) + " not found")));
         } catch (RuntimeException e) {
+            if (isForbidden(e)) {
+                throw new ApiException(Reason.FORBIDDEN, String.valueOf(e.getMessage()));
+            }
             boolean expected = CommandException.hasUserMessage(e)
                     || e instanceof KubernetesClientException
                     || e instanceof ClusterReader.RequestFailedException;
             throw expected ? ApiException.badRequest(String.valueOf(e.getMessage())) : e;
         }
+    }
+
+    private static boolean isForbidden(RuntimeException failure) {
+        return switch (failure) {
+            case ClientException e -> e.isForbidden();
+            case ClusterReader.RequestFailedException e -> e.isForbidden();
+            case KubernetesClientException e -> e.getCode() == HttpURLConnection.HTTP_FORBIDDEN;
+            default -> false;
+        };
     }
 
     private Optional<String> explain(RawApiClient api, String topic, Query query) {

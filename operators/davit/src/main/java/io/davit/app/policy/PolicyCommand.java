@@ -1,6 +1,6 @@
 package io.davit.app.policy;
 
-import io.davit.admin.history.FieldChangeFormatter;
+import io.davit.patch.diff.FieldChangeFormatter;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;

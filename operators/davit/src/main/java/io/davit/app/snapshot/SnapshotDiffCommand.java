@@ -1,11 +1,11 @@
 package io.davit.app.snapshot;
 
-import io.davit.admin.history.FieldChangeFormatter;
 import io.davit.admin.snapshot.Snapshot;
 import io.davit.admin.snapshot.SnapshotDiffPrinter;
 import io.davit.admin.snapshot.StoredObjects;
 import io.davit.app.cli.Logging;
 import io.davit.model.GroupResource;
+import io.davit.patch.diff.FieldChangeFormatter;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

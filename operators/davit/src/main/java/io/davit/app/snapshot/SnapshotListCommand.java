@@ -1,6 +1,5 @@
 package io.davit.app.snapshot;
 
-import io.davit.admin.history.FieldChangeFormatter;
 import io.davit.admin.snapshot.ObjectName;
 import io.davit.admin.snapshot.Snapshot;
 import io.davit.admin.snapshot.StoredObjects;
@@ -8,6 +7,7 @@ import io.davit.admin.snapshot.StoredValue;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.TextTable;
 import io.davit.model.GroupResource;
+import io.davit.patch.diff.FieldChangeFormatter;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

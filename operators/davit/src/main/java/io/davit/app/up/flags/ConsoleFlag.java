@@ -1,7 +1,6 @@
 package io.davit.app.up.flags;
 
 import io.davit.admin.client.ClientConfig;
-import io.davit.admin.history.Timeline;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.jwt.TrustedIssuer;
@@ -9,10 +8,10 @@ import io.davit.apiserver.request.Query;
 import io.davit.apiserver.security.Frontend.Visitor;
 import io.davit.app.cli.CommandException;
 import io.davit.app.console.ConsoleExplanations;
-import io.davit.app.console.UserNamespaces;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
 import io.davit.console.Console;
+import io.davit.console.ServerQueries;
 import io.davit.console.oidc.OidcProvider;
 import io.davit.console.oidc.OidcSettings;
 import io.davit.model.error.ApiException;
@@ -75,14 +74,11 @@ public final class ConsoleFlag {
             throw new ApiException(Reason.SERVICE_UNAVAILABLE, "the server is still starting");
         }
         DavitServer server = current.server();
-        return switch (topic) {
-            case "revisions" -> new Timeline(server.registry()).revisionRange(query);
-            case "namespaces" -> UserNamespaces.list(visitor.caller(), server.registry());
-            case "changes" -> new Timeline(server.registry()).listChanges(query, visitor.caller());
-            default ->
-                new ConsoleExplanations(clientConfigFor(visitor, server), current.schedulerConfigFile())
-                        .handle(topic, query);
-        };
+        return new ServerQueries(server, _ -> true)
+                .handle(topic, query, visitor.caller())
+                .orElseGet(
+                        () -> new ConsoleExplanations(clientConfigFor(visitor, server), current.schedulerConfigFile())
+                                .handle(topic, query));
     }
 
     /**

@@ -1,10 +1,17 @@
-package io.davit.admin.history;
+package io.davit.console.history;
 
-import io.davit.admin.history.KeyWriteCollector.KeyWrite;
+import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.request.Query;
+import io.davit.console.history.KeyWriteCollector.KeyWrite;
+import io.davit.kinds.ResourceDefinition;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
+import io.davit.patch.diff.FieldChange;
+import io.davit.patch.diff.FieldChangeFormatter;
+import io.davit.patch.diff.FieldDiff;
+import io.davit.patch.diff.FieldManager;
+import io.davit.patch.diff.SecretRedaction;
 import io.davit.rbac.Action;
 import io.davit.registry.Registry;
 import io.davit.registry.request.Caller;
@@ -20,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -44,23 +52,23 @@ public final class Timeline {
     /** Leases are renewed every few seconds, so they are only shown on explicit request. */
     private static final String LEASES_RESOURCE = "leases.coordination.k8s.io";
 
-    /** The user name prefixes of controllers, service accounts and bundled operators. */
-    private static final List<String> SYSTEM_USER_PREFIXES = List.of("system:", "davit-");
-
     private static final String EVENTS_RESOURCE = "events";
     private static final String SECRETS_RESOURCE = "secrets";
 
     private final Registry registry;
     private final Store store;
+    private final ControlPlaneWrites controlPlane;
     private final TreeMap<String, StoredResource> resourcesByPrefix = new TreeMap<>();
     private final Map<Action, Boolean> authorizationCache = new HashMap<>();
     private final FieldChangeFormatter formatter = new FieldChangeFormatter(StandardCharsets.UTF_8);
 
-    /** Creates a timeline for a single request. */
-    public Timeline(Registry registry) {
-        this.registry = registry;
+    /** Creates a timeline of the served resources, for a single request. */
+    public Timeline(DavitServer server, Predicate<ResourceDefinition> served) {
+        this.registry = server.registry();
+        this.controlPlane = new ControlPlaneWrites(server.options().tokens());
         this.store = registry.store();
         registry.catalog().all().stream()
+                .filter(version -> served.test(version.definition()))
                 .map(ServedVersion::storage)
                 .forEach(stored -> resourcesByPrefix.put(stored.prefix(), stored));
     }
@@ -69,9 +77,16 @@ public final class Timeline {
      * The request's filter. Empty components match everything.
      *
      * @param resource a qualified resource name, such as {@code deployments.apps}
-     * @param humansOnly whether to exclude writes by controllers and service accounts
+     * @param humansOnly whether to exclude Events, and the writes that are known to be a controller's
      */
     private record Filter(String namespace, String resource, String name, boolean humansOnly) {}
+
+    /** An object before and after a write; null where it is absent or unreadable. */
+    private record Change(
+            @Nullable ObjectNode before,
+            @Nullable ObjectNode after,
+            List<FieldChange> fields,
+            @Nullable FieldManager manager) {}
 
     private record ObjectKey(StoredResource storedResource, String resource, String namespace, String name) {}
 
@@ -126,7 +141,11 @@ public final class Timeline {
             }
             ObjectKey objectKey = parseKey(written.key());
             if (objectKey != null && matches(filter, objectKey, written) && canRead(caller, filter, objectKey)) {
-                items.add(describeChange(objectKey, written));
+                Change change = readChange(objectKey, written);
+                if (!filter.humansOnly()
+                        || !ControlPlaneWrites.isControllerManager(userOf(written), change.manager())) {
+                    items.add(describeChange(objectKey, written, change));
+                }
             }
         }
         return after;
@@ -163,14 +182,20 @@ public final class Timeline {
         return (filter.namespace().isEmpty() || filter.namespace().equals(objectKey.namespace()) || isTheNamespace)
                 && (filter.resource().isEmpty() ? !isNoise : filter.resource().equals(objectKey.resource()))
                 && (filter.name().isEmpty() || filter.name().equals(objectKey.name()))
-                && (!filter.humansOnly() || isHumanWrite(keyWrite));
+                && (!filter.humansOnly() || mayBeByUser(objectKey, keyWrite));
     }
 
-    private boolean isHumanWrite(KeyWrite keyWrite) {
+    /** A write whose author is unknown, as after a restart, may be a user's. */
+    private boolean mayBeByUser(ObjectKey objectKey, KeyWrite keyWrite) {
+        String user = userOf(keyWrite);
+        return !objectKey.resource().equals(EVENTS_RESOURCE) && (user == null || !controlPlane.isControllerUser(user));
+    }
+
+    private @Nullable String userOf(KeyWrite keyWrite) {
         return registry.authors()
                 .authorOf(keyWrite.revision())
-                .filter(write -> SYSTEM_USER_PREFIXES.stream().noneMatch(write.user()::startsWith))
-                .isPresent();
+                .map(RevisionAuthors.AuthorAndTime::user)
+                .orElse(null);
     }
 
     /**
@@ -186,28 +211,34 @@ public final class Timeline {
                 objectKey.namespace(),
                 filter.name());
         return authorizationCache.computeIfAbsent(
-                action, _ -> registry.authorizer().decide(caller, action).allowed());
+                action, unused -> registry.authorizer().decide(caller, action).allowed());
     }
 
-    private ObjectNode describeChange(ObjectKey objectKey, KeyWrite keyWrite) {
+    private static Change readChange(ObjectKey objectKey, KeyWrite keyWrite) {
         ObjectNode before = keyWrite.created() ? null : objectAt(objectKey, keyWrite.key(), keyWrite.revision() - 1);
         ObjectNode after = keyWrite.deleted() ? null : objectAt(objectKey, keyWrite.key(), keyWrite.revision());
+        List<FieldChange> fields = before == null || after == null ? List.of() : FieldDiff.compute(before, after);
+        return new Change(before, after, fields, after == null ? null : FieldManager.infer(before, after, fields));
+    }
+
+    private ObjectNode describeChange(ObjectKey objectKey, KeyWrite keyWrite, Change change) {
+        ObjectNode after = change.after();
         ObjectNode item = Json.object()
                 .put("revision", keyWrite.revision())
-                .put("verb", changeVerb(keyWrite, before, after))
+                .put("verb", changeVerb(keyWrite, change.before(), after))
                 .put("resource", objectKey.resource())
                 .put("namespace", objectKey.namespace())
                 .put("name", objectKey.name());
         if (after != null) {
-            putFieldChanges(item, objectKey, before, after);
+            putFieldChanges(item, objectKey, change, after);
         }
         registry.authors().authorOf(keyWrite.revision()).ifPresent(write -> putUserAndTime(item, write));
         return item;
     }
 
-    private void putFieldChanges(ObjectNode item, ObjectKey objectKey, @Nullable ObjectNode before, ObjectNode after) {
-        List<FieldChange> changes = before == null ? List.of() : FieldDiff.compute(before, after);
-        FieldManager author = FieldManager.infer(before, after, changes);
+    private void putFieldChanges(ObjectNode item, ObjectKey objectKey, Change change, ObjectNode after) {
+        List<FieldChange> changes = change.fields();
+        FieldManager author = change.manager();
         if (author != null) {
             item.put("manager", author.manager()).put("time", author.time());
         }

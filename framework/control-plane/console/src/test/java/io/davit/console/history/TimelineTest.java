@@ -1,19 +1,21 @@
-package io.davit.admin.history;
+package io.davit.console.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.admin.client.ClientConfig;
-import io.davit.admin.client.RawApiClient;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.request.Query;
 import io.davit.model.json.Json;
+import io.davit.pki.ClientTls;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.registry.request.Caller;
 import io.davit.storage.Store;
 import io.davit.storage.memory.MemoryStore;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -22,7 +24,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 @SuppressWarnings("NullAway.Init")
 class TimelineTest {
@@ -31,20 +32,21 @@ class TimelineTest {
 
     private static Store store;
     private static DavitServer server;
-    private static RawApiClient api;
+    private static HttpClient client;
 
     @BeforeAll
     static void start() {
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         store = MemoryStore.create();
         server = DavitServer.start(DavitServerOptions.of(store, keyring));
-        api = new RawApiClient(
-                new ClientConfig(server.url(), List.of(keyring.authority()), false, keyring.administrator(), "", ""));
+        client = HttpClient.newBuilder()
+                .sslContext(ClientTls.trusting(List.of(keyring.authority()), keyring.administrator()))
+                .build();
     }
 
     @AfterAll
     static void stop() {
-        api.close();
+        client.close();
         server.close();
         store.close();
     }
@@ -60,7 +62,7 @@ class TimelineTest {
         assertThat(items.findValuesAsString("verb")).containsExactly("changed", "created");
         assertThat(items.findValuesAsString("user")).containsOnly("kubernetes-admin");
         assertThat(items.at("/0/fields/0").asString()).isEqualTo(".data.key: \"one\" → \"two\"");
-        assertThat(new Timeline(server.registry())
+        assertThat(new Timeline(server, resource -> true)
                         .revisionRange(Query.parse("at=" + revision))
                         .path("time"))
                 .isEqualTo(items.at("/0/time"));
@@ -120,13 +122,26 @@ class TimelineTest {
     }
 
     @Test
+    void countsAWriteWithoutAnAuthorAsAUsersUnlessItsManagerIsAController() {
+        for (String manager : List.of("kubectl", "kube-controller-manager")) {
+            String json = """
+                    {"metadata": {"name": "%1$s", "namespace": "earlier", "managedFields": [{"manager": "%1$s"}]}}""".formatted(manager);
+            store.compareAndSet("/registry/configmaps/earlier/" + manager, 0, json.getBytes(StandardCharsets.UTF_8));
+        }
+
+        assertThat(changedObjectNames("namespace=earlier", Caller.SYSTEM)).hasSize(2);
+        assertThat(changedObjectNames("namespace=earlier&people=true", Caller.SYSTEM))
+                .containsExactly("kubectl");
+    }
+
+    @Test
     void rejectsAnInvalidRevision() {
         assertThatThrownBy(() -> listChanges("from=yesterday", JANE))
                 .hasMessage("from must be a revision, not \"yesterday\"");
     }
 
     private static JsonNode listChanges(String query, Caller caller) {
-        return new Timeline(server.registry()).listChanges(Query.parse(query), caller);
+        return new Timeline(server, resource -> true).listChanges(Query.parse(query), caller);
     }
 
     private static List<String> changedObjectNames(String query, Caller caller) {
@@ -142,8 +157,14 @@ class TimelineTest {
     }
 
     private static long apply(String path, String json) {
-        RawApiClient.ApiResponse response = api.apply(path, (ObjectNode) Json.parse(json));
-        assertThat(response.code()).as(response.message()).isLessThan(300);
-        return Long.parseLong(response.body().at("/metadata/resourceVersion").asString());
+        HttpRequest request = HttpRequest.newBuilder(server.url().resolve(path + "?fieldManager=test"))
+                .header("Content-Type", "application/apply-patch+yaml")
+                .method("PATCH", HttpRequest.BodyPublishers.ofString(json))
+                .build();
+        HttpResponse<String> response =
+                client.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+        assertThat(response.statusCode()).as(response.body()).isLessThan(300);
+        return Long.parseLong(
+                Json.parse(response.body()).at("/metadata/resourceVersion").asString());
     }
 }

@@ -1,4 +1,4 @@
-package io.davit.admin.history;
+package io.davit.patch.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.davit.admin.history;
+package io.davit.patch.diff;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -9,14 +9,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Redacts Secret values in a diff, while still showing which keys changed. */
-final class SecretRedaction {
+public final class SecretRedaction {
 
     private static final Set<String> SECRET_FIELDS = Set.of("data", "stringData");
     private static final String LAST_APPLIED_ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration";
 
     private SecretRedaction() {}
 
-    static List<FieldChange> redactChanges(List<FieldChange> changes) {
+    public static List<FieldChange> redactChanges(List<FieldChange> changes) {
         List<FieldChange> retained = new ArrayList<>();
         for (FieldChange change : changes) {
             String root = fieldNameAt(change.path(), 0);

@@ -1,4 +1,4 @@
-package io.davit.admin.history;
+package io.davit.patch.diff;
 
 import io.davit.model.json.Json;
 import java.nio.charset.Charset;
@@ -46,7 +46,7 @@ public final class FieldChangeFormatter {
                 .toList();
     }
 
-    String formatChange(FieldChange change) {
+    public String formatChange(FieldChange change) {
         String values = change.sensitive()
                 ? "(secret) " + changeType(change)
                 : formatValue(change.before()) + arrow + formatValue(change.after());

@@ -1,4 +1,4 @@
-package io.davit.admin.history;
+package io.davit.patch.diff;
 
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/#field-management">Field
  *     management</a>
  */
-record FieldManager(String manager, String operation, String subresource, String time) {
+public record FieldManager(String manager, String operation, String subresource, String time) {
 
     /**
      * Returns the manager that changed {@code before} into {@code after}: the one whose entry is new or has a new
@@ -30,7 +30,8 @@ record FieldManager(String manager, String operation, String subresource, String
      *
      * @param before null if the object was created
      */
-    static @Nullable FieldManager infer(@Nullable ObjectNode before, ObjectNode after, List<FieldChange> changes) {
+    public static @Nullable FieldManager infer(
+            @Nullable ObjectNode before, ObjectNode after, List<FieldChange> changes) {
         List<JsonNode> old = before == null ? List.of() : managedFieldsEntries(before);
         List<JsonNode> now = managedFieldsEntries(after);
         List<JsonNode> written = now.stream()
@@ -51,7 +52,7 @@ record FieldManager(String manager, String operation, String subresource, String
     }
 
     /** Returns the latest timestamp recorded in the object, falling back to its creation time. */
-    static String latestTimestamp(ObjectNode state) {
+    public static String latestTimestamp(ObjectNode state) {
         return managedFieldsEntries(state).stream()
                 .map(entry -> stringField(entry, "time"))
                 .reduce(Meta.of(state).creationTimestamp(), (one, other) -> one.compareTo(other) < 0 ? other : one);

@@ -1,4 +1,4 @@
-package io.davit.admin.history;
+package io.davit.patch.diff;
 
 import io.davit.model.json.Json;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /** One segment of a field path. */
-sealed interface FieldPathSegment {
+public sealed interface FieldPathSegment {
 
     /** An object field or a map key. */
     record Field(String name) implements FieldPathSegment {

@@ -1,4 +1,4 @@
-package io.davit.admin.history;
+package io.davit.console.history;
 
 import io.davit.storage.Store;
 import io.davit.storage.StoreException;
@@ -28,7 +28,7 @@ final class KeyWriteCollector implements WatchListener {
     /** Returns the writes after revision {@code after}, up to and including {@code upTo}, oldest first. */
     static List<KeyWrite> collect(Store store, String prefix, long after, long upTo) {
         KeyWriteCollector changes = new KeyWriteCollector(upTo);
-        try (Subscription _ = store.watch(prefix, after, changes)) {
+        try (Subscription unused = store.watch(prefix, after, changes)) {
             return changes.writesFuture
                     .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .join();

@@ -1,4 +1,4 @@
-package io.davit.admin.history;
+package io.davit.patch.diff;
 
 import io.davit.model.json.Json;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>Elements of keyed lists are matched by key, regardless of position. Lists of scalars are compared atomically.
  * Server-maintained metadata (resourceVersion, generation, managedFields) is ignored.
  */
-final class FieldDiff {
+public final class FieldDiff {
 
     private static final Set<String> IGNORED_METADATA_FIELDS = Set.of("resourceVersion", "generation", "managedFields");
 
@@ -45,7 +45,7 @@ final class FieldDiff {
 
     private FieldDiff() {}
 
-    static List<FieldChange> compute(ObjectNode before, ObjectNode after) {
+    public static List<FieldChange> compute(ObjectNode before, ObjectNode after) {
         FieldDiff fieldDiff = new FieldDiff();
         fieldDiff.compare(withoutIgnoredFields(before), withoutIgnoredFields(after));
         return List.copyOf(fieldDiff.changes);

@@ -1,4 +1,4 @@
-package io.davit.admin.history;
+package io.davit.patch.diff;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,13 +11,13 @@ import tools.jackson.databind.JsonNode;
  * @param after null if the field was removed
  * @param sensitive whether the values must be redacted
  */
-record FieldChange(
+public record FieldChange(
         List<FieldPathSegment> path,
         @Nullable JsonNode before,
         @Nullable JsonNode after,
         boolean sensitive) {
 
-    FieldChange {
+    public FieldChange {
         path = List.copyOf(path);
     }
 
