@@ -44,8 +44,8 @@ function Frame() {
   const view = parts[0] || 'overview';
   const kindId = OF_A_KIND.includes(view) ? parts[1] : undefined;
   const known = kinds.use().length > 0;
-  // an unknown kind's CRD may have just been created
-  const discovery = useAsync(discover, [known && kindId && !kindById(kindId) ? kindId : ''], 30_000);
+  // Polled, because few users may watch CRDs. An unknown kind's CRD may have just been created.
+  const discovery = useAsync(discover, [known && kindId && !kindById(kindId) ? kindId : ''], 2000);
   const own = useAsync(async signal => {
     const names = await ownNamespaces(signal);
     if (names.length > 0 && !route.get().namespace) adjust({ ns: names[0] });

@@ -1,7 +1,7 @@
 // What the user may do, according to SelfSubjectAccessReviews, as in `kubectl auth can-i`.
 import { useAsync } from '../ui.js';
 import { ask, json } from './client.js';
-import { key } from './session.js';
+import { key, session } from './session.js';
 
 const CACHED_FOR = 30_000;
 
@@ -12,7 +12,7 @@ export const permission = (verb, kind, { namespace, name, subresource } = {}) =>
   ({ verb, group: kind.group, resource: kind.plural, subresource, namespace: kind.namespaced ? namespace : undefined, name });
 
 /** A failed review hides no control, because the server authorizes the request itself anyway. */
-function review(resourceAttributes) {
+export function isAllowed(resourceAttributes) {
   const id = JSON.stringify([key(), resourceAttributes]);
   if (!reviews.has(id)) {
     const body = { apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectAccessReview', spec: { resourceAttributes } };
@@ -24,15 +24,16 @@ function review(resourceAttributes) {
 
 /** Returns the known namespaces of a user who may not list the pods of all; otherwise none. */
 export async function ownNamespaces(signal) {
-  const listsPods = namespace => review({ verb: 'list', resource: 'pods', namespace });
+  const listsPods = namespace => isAllowed({ verb: 'list', resource: 'pods', namespace });
   if (await listsPods()) return [];
   const names = await ask('namespaces', {}, signal);
-  return names.length > 0 && await listsPods(names[0]) ? names : [];
+  // a local console only knows the kubeconfig's namespace
+  return !session.get().local || await listsPods(names[0]) ? names : [];
 }
 
 /** Takes a list of required permissions for each control, and returns whether the user has them: undefined until that is known. */
 export function useAllowed(controls) {
-  const decide = async ([name, permissions]) => [name, (await Promise.all(permissions.map(review))).every(Boolean)];
+  const decide = async ([name, permissions]) => [name, (await Promise.all(permissions.map(isAllowed))).every(Boolean)];
   const load = async () => Object.fromEntries(await Promise.all(Object.entries(controls).map(decide)));
   return useAsync(load, [JSON.stringify(controls)], CACHED_FOR).value ?? {};
 }

@@ -6,9 +6,32 @@ export const TABLE = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/j
 export const METADATA = 'application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io,application/json';
 export const MERGE_PATCH = 'application/merge-patch+json';
 
+/** A string, or else a map or a list, at the start of a field error. */
+const QUOTED_VALUE = /^Invalid value: ("[^"\\]*(?:\\.[^"\\]*)*"|[^"].*[}\]]): /s;
+const LONGEST_QUOTED_VALUE = 100;
+
+/** Omits the long values that a Status quotes before each cause. For a rejected patch, that is the whole object, even if it is a Secret. */
+function messageOf({ message = '', details }) {
+  return (details?.causes ?? []).reduce((text, { field, message: cause = '' }) => {
+    const [quote, value = ''] = QUOTED_VALUE.exec(cause) ?? [];
+    if (quote && field === 'patch') return cause.slice(quote.length);
+    return value.length > LONGEST_QUOTED_VALUE ? text.replace(quote, '') : text;
+  }, message);
+}
+
+// An integer that a Number would round is a BigInt, and is written as it was read.
+BigInt.prototype.toJSON = function () {
+  return JSON.rawJSON(String(this));
+};
+
+const exact = (name, value, { source }) => (typeof value === 'number' && !Number.isSafeInteger(value) && /^-?\d+$/.test(source) ? BigInt(source) : value);
+
+/** A reviver is slow, so it is only used for a text that may need it. */
+export const parse = text => JSON.parse(text, /[:,[]\s*-?\d{16}/.test(text) ? exact : undefined);
+
 export class ApiError extends Error {
   constructor(code, status) {
-    super(status?.message || t.errors.code(code));
+    super(messageOf(status ?? {}) || t.errors.code(code));
     this.code = code;
     this.reason = status?.reason;
     this.causes = status?.details?.causes?.map(cause => cause.message);
@@ -32,7 +55,7 @@ export async function request(path, { method = 'GET', query, accept = 'applicati
   throw new ApiError(response.status, await response.json().catch(() => undefined));
 }
 
-export const json = async (path, options) => (await request(path, options)).json();
+export const json = async (path, options) => parse(await (await request(path, options)).text());
 
 export const ask = (topic, query, signal) => json(`ask/${topic}`, { query, signal });
 

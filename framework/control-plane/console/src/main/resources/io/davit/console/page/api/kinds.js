@@ -5,6 +5,9 @@ import { eachAtOnce, json } from './client.js';
 
 const AGGREGATED = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json';
 
+const LEGACY_EVERY = 30_000;
+let notBefore = 0;
+
 /** Each kind in its preferred version, with an `id` such as `deployments.apps`. */
 export const kinds = shared([]);
 
@@ -28,8 +31,9 @@ function fromAggregated(document) {
     }))));
 }
 
-/** Before Kubernetes 1.30, discovery needs one request per group. */
+/** Before Kubernetes 1.30, discovery needs one request per group, so it is repeated less often. */
 async function fromLegacy(document) {
+  notBefore = Date.now() + LEGACY_EVERY;
   const versions = document.groups?.map(group => [group.name, group.preferredVersion.version]) ?? [['', 'v1']];
   const found = [];
   await eachAtOnce(versions, async ([group, version]) => {
@@ -42,6 +46,7 @@ async function fromLegacy(document) {
 }
 
 export async function discover() {
+  if (Date.now() < notBefore && kinds.get().length) return;
   const read = async path => {
     const document = await json(path, { accept: AGGREGATED });
     return document.kind === 'APIGroupDiscoveryList' ? fromAggregated(document) : fromLegacy(document);
@@ -50,6 +55,12 @@ export async function discover() {
   const preferred = all.filter(kind => all.find(other => other.id === kind.id) === kind);
   if (JSON.stringify(preferred) !== JSON.stringify(kinds.get())) kinds.set(preferred);
 }
+
+/** Some CRDs also have a group below k8s.io, such as those of the Gateway API. */
+const BUILT_IN_GROUP = new RegExp('^[^.]*$|^(admissionregistration|apiextensions|apiregistration|authentication|(rbac.)?authorization|certificates|coordination'
+  + '|discovery|events|networking|node|resource|scheduling|storage|storagemigration|.*apiserver|.*metrics).k8s.io$');
+
+export const isCustom = kind => !BUILT_IN_GROUP.test(kind.group);
 
 export const kindById = id => kinds.get().find(kind => kind.id === id);
 

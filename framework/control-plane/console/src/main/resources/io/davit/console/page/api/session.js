@@ -11,8 +11,10 @@ const EXPIRY_LEEWAY_SECONDS = 5;
 const OTHER_TABS_ANSWER_WITHIN = 100;
 const tabs = new BroadcastChannel('davit-console');
 
-/** `{signedIn, local, provider}`, with an `error` after a failure; undefined until the server responds. */
+/** `{signedIn, local, explains, provider}`, with an `error` after a failure; undefined until the server responds. */
 export const session = shared(undefined);
+
+export const hasExplanations = () => session.get().explains;
 
 export const key = () => sessionStorage.getItem(STORED) ?? '';
 

@@ -1,6 +1,6 @@
 // A watch that reconnects until it is aborted.
 import { pause } from '../ui.js';
-import { ApiError, lines, request } from './client.js';
+import { ApiError, lines, parse, request } from './client.js';
 
 /** Resolves when the tab is shown or hidden, or the signal aborts. */
 function visibilityChange(signal) {
@@ -27,7 +27,7 @@ export async function watch(path, { query, accept, revision, signal }, on) {
       const response = await request(path, { query: { ...query, watch: true, resourceVersion: revision }, accept, signal: either });
       for await (const batch of lines(response)) {
         for (const line of batch.filter(Boolean)) {
-          const { type, object } = JSON.parse(line);
+          const { type, object } = parse(line);
           if (type === 'ERROR') throw new ApiError(object.code, object);
           revision = on(type, object);
         }

@@ -1,6 +1,6 @@
 // Diffs between two states of an object. A path consists of field names, indexes, and {key, value} for items of keyed lists.
 
-const LIST_KEYS = ['name', 'type', 'containerPort', 'port', 'mountPath', 'key', 'uid'];
+const LIST_KEYS = ['uid', 'mountPath', 'name', 'type', 'containerPort', 'port', 'key'];
 const BOOKKEEPING = ['resourceVersion', 'generation', 'managedFields'];
 
 export const isMap = value => value !== null && typeof value === 'object' && !Array.isArray(value);
@@ -12,13 +12,15 @@ const namesOf = (one, other) => [...new Set([...Object.keys(one), ...Object.keys
 
 export const without = (map, names) => Object.fromEntries(Object.entries(map ?? {}).filter(([name]) => !names.includes(name)));
 
-/** Returns the field that identifies the items of both lists, if common items keep their order and new ones are appended. */
-function keyOf(before, after) {
-  return LIST_KEYS.find(key => {
-    const [old, now] = [before, after].map(list => list.map(item => field(item, key)));
-    const distinct = values => values.every(value => value !== undefined && typeof value !== 'object') && new Set(values).size === values.length;
-    return distinct(old) && distinct(now) && old.filter(value => now.includes(value)).every((value, at) => now[at] === value);
-  });
+export function same(one, other) {
+  if (isMap(one) && isMap(other)) return namesOf(one, other).every(name => same(field(one, name), field(other, name)));
+  return Array.isArray(one) && Array.isArray(other) ? one.length === other.length && one.every((item, at) => same(item, other[at])) : one === other;
+}
+
+/** Returns the field that identifies the items in each of the lists, if there is one. */
+export function keyOf(...lists) {
+  const distinct = values => values.every(value => value !== undefined && typeof value !== 'object') && new Set(values).size === values.length;
+  return LIST_KEYS.find(key => lists.every(list => distinct(list.map(item => field(item, key)))));
 }
 
 function compare(before, after, path) {
@@ -28,38 +30,23 @@ function compare(before, after, path) {
   }
   if (Array.isArray(before) && Array.isArray(after)) {
     const key = keyOf(before, after);
-    if (key) {
-      const find = (list, value) => list.find(item => item[key] === value);
+    const find = (list, value) => list.find(item => item[key] === value);
+    // a diff by key cannot show a new order, or where an item was inserted
+    if (key && before.filter(item => find(after, item[key])).every((item, at) => item[key] === after[at][key])) {
       return [...new Set([...before, ...after].map(item => item[key]))]
         .flatMap(value => compare(find(before, value), find(after, value), [...path, { key, value }]));
     }
-    if (before.length === after.length && before.every((item, at) => !compare(item, after[at], []).length)) return [];
+    if (same(before, after)) return [];
   }
-  // a new map is diffed key by key, so that it merges with keys that others added
+  // a new map is diffed key by key
   if (before === undefined && isMap(after) && Object.keys(after).length && typeof path.at(-1) === 'string') return compare({}, after, path);
   return [{ path, before, after }];
 }
 
-const essence = object => ({ ...object, metadata: without(object.metadata, BOOKKEEPING) });
+export const essence = object => ({ ...object, metadata: without(object.metadata, BOOKKEEPING) });
 
 /** Returns `{path, before, after}` for each changed field, ignoring server-maintained metadata. */
 export const changesBetween = (before, after) => compare(essence(before), essence(after), []);
-
-function replaced(within, [step, ...rest], value) {
-  const next = old => (rest.length ? replaced(old, rest, value) : value);
-  if (typeof step === 'string') {
-    const old = field(within, step);
-    if (old === undefined && value === undefined) return within;
-    const now = next(old);
-    return now === undefined ? without(within, [step]) : { ...(isMap(within) && within), [step]: now };
-  }
-  const list = Array.isArray(within) ? within : [];
-  const at = list.findIndex(item => field(item, step.key) === step.value);
-  if (at < 0) return value === undefined ? list : [...list, next({ [step.key]: step.value })];
-  return list.with(at, next(list[at])).filter(item => item !== undefined);
-}
-
-export const withChanges = (object, changes) => changes.reduce((state, { path, after }) => replaced(state, path, after), object);
 
 export function pathText(path) {
   const text = step => {
@@ -70,33 +57,11 @@ export function pathText(path) {
   return path.map(text).join('').replace(/^\./, '');
 }
 
-/** Returns whether two changes affect the same field, or one contains the other. */
-export function overlap(one, other) {
-  const length = Math.min(one.path.length, other.path.length);
-  return pathText(one.path.slice(0, length)) === pathText(other.path.slice(0, length));
-}
-
 /** Computes a JSON merge patch (RFC 7386). */
 export function mergePatch(before, after) {
   return Object.fromEntries(namesOf(before, after).flatMap(name => {
     const [old, now] = [field(before, name), field(after, name)];
-    if (!compare(old, now, []).length) return [];
+    if (same(old, now)) return [];
     return [[name, isMap(old) && isMap(now) ? mergePatch(old, now) : now ?? null]];
   }));
-}
-
-/** Counters maintained by controllers, which must not be rolled back. */
-const COUNTERS = ['deployment.kubernetes.io/revision', 'deprecated.daemonset.template.generation'];
-
-/** Returns the edit that restores a past state, except for status and identity. `current` is undefined if the object was deleted. */
-export function restored(past, current) {
-  const { name, namespace, labels } = past.metadata;
-  const counters = Object.entries(current?.metadata.annotations ?? {}).filter(([key]) => COUNTERS.includes(key));
-  const annotations = { ...without(past.metadata.annotations, COUNTERS), ...Object.fromEntries(counters) };
-  const metadata = {
-    ...(current ? without(current.metadata, ['labels', 'annotations']) : { name, namespace }),
-    ...(labels && { labels }),
-    ...(Object.keys(annotations).length && { annotations }),
-  };
-  return { ...without(past, ['status']), metadata, ...(current?.status && { status: current.status }) };
 }

@@ -1,11 +1,13 @@
 // Formats quantities, times and statuses like kubectl.
 
-const FACTORS = { n: 1e-9, u: 1e-6, m: 1e-3, k: 1e3, M: 1e6, G: 1e9, T: 1e12, P: 1e15, Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40, Pi: 2 ** 50 };
+const FACTORS = { n: 1e-9, u: 1e-6, m: 1e-3, k: 1e3, M: 1e6, G: 1e9, T: 1e12, P: 1e15, E: 1e18, Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40, Pi: 2 ** 50, Ei: 2 ** 60 };
 
 export function quantity(text = '0') {
-  const [, digits, suffix] = /^(.*?)([numkMGTP]|[KMGTP]i)?$/.exec(String(text));
+  const [, digits, suffix] = /^(.*?)([numkMGTPE]|[KMGTPE]i)?$/.exec(String(text));
   return Number(digits) * (FACTORS[suffix] ?? 1) || 0;
 }
+
+export const isQuantity = text => /^[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+|[numkMGTPE]|[KMGTPE]i)?$/.test(text);
 
 export const rounded = value => String(Number(value.toPrecision(3)));
 
@@ -55,13 +57,32 @@ export function isShort(cell) {
   return Number(have) < Number(want);
 }
 
-/** Conditions that are healthy when false. */
-const INVERTED = /Pressure$|Unavailable$|Fail|^Stalled$|^Degraded$|^ScalingLimited$|^Disruption|^Suspended$|^Reconciling$/;
+/** The conditions whose meaning is known, with their tones when true and when false. */
+const CONDITION_TONES = [
+  [/^(Ready|Available|Healthy|Synced|Accepted|Programmed|ResolvedRefs|Established|NamesAccepted|AbleToScale|ScalingActive)$/, 'good', 'bad'],
+  [/^(PodScheduled|PodReadyToStartContainers|Initialized|ContainersReady)$/, 'good', 'bad'],
+  [/^(Complete|Succeeded|Verified|Approved)$/, 'good', ''],
+  [/^(Stalled|Degraded|Error|Failed|FailureTarget|ReplicaFailure|Denied|MemoryPressure|DiskPressure|PIDPressure|NetworkUnavailable)$/, 'bad', 'good'],
+  [/^(Reconciling|Paused|Suspended|ScalingLimited|DisruptionTarget)$/, 'busy', ''],
+];
 
 export function toneOfCondition({ type, status, reason }) {
-  if (reason === 'PodCompleted') return '';
-  if (status !== 'True' && status !== 'False') return 'busy';
-  return (status === 'True') === !INVERTED.test(type) ? 'good' : 'bad';
+  if (reason === 'ProgressDeadlineExceeded') return 'bad';
+  const [, whenTrue, whenFalse] = CONDITION_TONES.find(([types]) => types.test(type)) ?? [];
+  if (!whenTrue || reason === 'PodCompleted') return '';
+  return status === 'True' ? whenTrue : status === 'False' ? whenFalse : 'busy';
+}
+
+/** Returns `{tone, text, message}` for what a custom resource reports about itself. It has no tone if it reports nothing known. */
+export function healthOf({ metadata, status }) {
+  if (metadata.deletionTimestamp) return { tone: 'busy', text: 'Terminating' };
+  const conditions = itemsOf(status?.conditions);
+  const ready = conditions.find(each => each.type === 'Ready') ?? conditions.find(each => each.type === 'Available');
+  const decisive = [ready ?? {}, ...conditions].find(each => toneOfCondition(each) === 'bad') ?? ready;
+  if (!decisive) return typeof status?.phase === 'string' ? { tone: toneOf(status.phase), text: status.phase } : {};
+  const tone = toneOfCondition(decisive);
+  const isOutdated = tone === 'good' && (decisive.observedGeneration ?? status.observedGeneration) < metadata.generation;
+  return isOutdated ? {} : { tone, text: `${decisive.type}=${decisive.status}`, message: decisive.message || decisive.reason };
 }
 
 /** Formats a label selector for a query string. */

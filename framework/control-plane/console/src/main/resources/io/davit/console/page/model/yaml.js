@@ -1,14 +1,24 @@
 // YAML support for the editor: parsing, the field on each line, and its field managers.
-import { CORE_SCHEMA, Type, dump, load, types } from '../lib/js-yaml.js';
+import { CORE_SCHEMA, DEFAULT_SCHEMA, Type, dump, load, types } from '../lib/js-yaml.js';
 import { t } from '../texts.js';
 import { field, isMap } from './changes.js';
 
-export const toYaml = value => dump(value, { lineWidth: -1, noArrayIndent: true, noRefs: true });
-
-/** Parses like kubectl: timestamps stay strings, and `defaultMode: 0644` is octal. */
-const SCHEMA = CORE_SCHEMA.extend({
-  implicit: [new Type(types.int.tag, { ...types.int.options, construct: text => (/^0[0-7]+$/.test(text) ? parseInt(text, 8) : types.int.construct(text)) })],
+/** An integer that a Number would round is a BigInt. As in kubectl, `defaultMode: 0644` is octal. */
+const INTEGER = new Type(types.int.tag, {
+  ...types.int.options,
+  predicate: value => typeof value === 'bigint' || types.int.predicate(value),
+  construct(text) {
+    const value = /^0[0-7]+$/.test(text) ? parseInt(text, 8) : types.int.construct(text);
+    return !Number.isSafeInteger(value) && /^[-+]?[1-9]\d*$/.test(text) ? BigInt(text) : value;
+  },
 });
+
+const OUTPUT_SCHEMA = DEFAULT_SCHEMA.extend({ implicit: [INTEGER] });
+
+export const toYaml = value => dump(value, { schema: OUTPUT_SCHEMA, lineWidth: -1, noArrayIndent: true, noRefs: true });
+
+/** Parses like kubectl: timestamps stay strings. */
+const SCHEMA = CORE_SCHEMA.extend({ implicit: [INTEGER] });
 
 /** The API server accepts no larger request. */
 const MAX_ALIASED_LENGTH = 3 << 20;

@@ -24,6 +24,14 @@ async function trigger(path) {
   await json(pathOf(kindById('jobs.batch'), namespace), { method: 'POST', query: MANAGER, body: { apiVersion, kind: 'Job', metadata, spec: jobTemplate.spec } });
 }
 
+/** Returns why a restart would replace no pod, if so. */
+function restartObstacle({ spec: { paused, replicas, updateStrategy } }) {
+  if (paused) return t.actions.restart.paused;
+  if (replicas === 0) return t.actions.restart.noReplicas;
+  if (updateStrategy?.type === 'OnDelete') return t.actions.restart.onDelete;
+  return updateStrategy?.rollingUpdate?.partition >= replicas ? t.actions.restart.partition : undefined;
+}
+
 /** An action that sets a boolean field of the spec, for objects in which it has the other value. */
 const setting = (kindId, field, value) => ({
   appliesTo: (kind, object) => kind.id === kindId && Boolean(object.spec?.[field]) !== value,
@@ -31,16 +39,19 @@ const setting = (kindId, field, value) => ({
   write: path => patch(path, { spec: { [field]: value } }),
 });
 
-/** For each action: the objects it `appliesTo`, the permissions it `needs`, and its `write` or its own `dialog`. */
+/** For each action: the objects it `appliesTo`, the permissions it `needs`, what its dialog `reads`, an `obstacle` in that, and its `write` or its own `dialog`. */
 const ACTIONS = {
   scale: {
     appliesTo: kind => kind.subresources.includes('scale'),
     needs: (kind, target) => ['get', 'patch'].map(verb => permission(verb, kind, { ...target, subresource: 'scale' })),
+    reads: path => `${path}/scale`,
     write: (path, { replicas }) => patch(`${path}/scale`, { spec: { replicas: Number(replicas) } }),
   },
   restart: {
     appliesTo: kind => RESTARTABLE.includes(kind.id),
-    needs: toPatch,
+    needs: (kind, target) => ['get', 'patch'].map(verb => permission(verb, kind, target)),
+    reads: path => path,
+    obstacle: restartObstacle,
     write: path => patch(path, { spec: { template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': new Date().toISOString() } } } } }),
   },
   trigger: {
@@ -96,25 +107,29 @@ export function ActionDialog({ kind, action, namespace, name, uid, onClose }) {
   const writing = useAction();
   // a shortcut opens the dialog without a button
   const { allowed } = useAllowed({ allowed: ACTIONS[action].needs(kind, { namespace, name }) });
-  const scale = useAsync(async signal => action === 'scale' && json(`${path}/scale`, { signal }), []);
+  const { reads, obstacle, write } = ACTIONS[action];
+  const current = useAsync(async signal => reads && json(reads(path), { signal }), []);
+  const scale = action === 'scale' && current.value;
+  const partition = current.value?.spec.updateStrategy?.rollingUpdate?.partition;
   const confirm = fields => writing.run(async () => {
-    await ACTIONS[action].write(path, { ...fields, uid });
-    notify(texts.done(what));
+    const written = await write(path, { ...fields, uid });
+    notify(obstacle?.(written) ?? texts.done(what));
     onClose();
   });
-  if (scale.loading || allowed === undefined) return null;
-  if (!allowed) return html`<${Dialog} title=${texts.title(what)} onClose=${onClose}><${Problem} error=${{ message: t.errors.forbidden }} /><//>`;
+  if (current.loading || allowed === undefined) return null;
+  const refusal = allowed ? current.value && obstacle?.(current.value) : t.errors.forbidden;
+  if (refusal) return html`<${Dialog} title=${texts.title(what)} onClose=${onClose}><${Problem} error=${{ message: refusal }} /><//>`;
   if (ACTIONS[action].dialog) return html`<${ACTIONS[action].dialog} name=${name} what=${what} onClose=${onClose} />`;
   return html`<${Dialog} title=${texts.title(what)} onClose=${onClose}>
     <form onSubmit=${submit(confirm)}>
-      ${scale.value
-        ? html`<label>${texts.hint}<input data-focus name="replicas" type="number" min="0" step="1" required defaultValue=${scale.value.spec.replicas ?? 0}
+      ${scale
+        ? html`<label>${texts.hint}<input data-focus name="replicas" type="number" min="0" step="1" required defaultValue=${scale.spec.replicas ?? 0}
             onFocus=${event => event.target.select()} /></label>`
-        : !scale.error && html`<p>${texts.hint}</p>`}
-      <${Problem} error=${scale.error ?? writing.error} />
+        : !current.error && html`<p>${texts.hint} ${partition > 0 && t.actions.restart.partly(partition)}</p>`}
+      <${Problem} error=${current.error ?? writing.error} />
       <div class="buttons">
-        <button type="button" data-focus=${!scale.value || undefined} onClick=${onClose}>${t.cancel}</button>
-        <button class=${action === 'delete' ? 'primary danger' : 'primary'} disabled=${writing.busy || scale.error}>${texts.button}</button>
+        <button type="button" data-focus=${!scale || undefined} onClick=${onClose}>${t.cancel}</button>
+        <button class=${action === 'delete' ? 'primary danger' : 'primary'} disabled=${writing.busy || current.error}>${texts.button}</button>
       </div>
     </form>
   <//>`;

@@ -3,7 +3,7 @@ import { html } from '../ui.js';
 import { kindById } from '../api/kinds.js';
 import { useTable } from '../api/live.js';
 import { bytes, clock, itemsOf } from '../model/format.js';
-import { Badge, Card, Facts, Problem, SimpleTable } from '../parts/basics.js';
+import { Badge, Card, Facts, Problem, SimpleTable, emptyText } from '../parts/basics.js';
 import { objectLink } from '../route.js';
 import { t } from '../texts.js';
 
@@ -44,6 +44,6 @@ export function BackupRuns({ namespace, backup, at }) {
   };
   const runs = rows.filter(row => !backup || row.object.spec.backupRef?.name === backup).sort((one, other) => other.created - one.created);
   return html`<${Card} title=${t.backups.runs} wide><${Problem} error=${error} />
-    <${SimpleTable} label=${t.backups.runs} columns=${t.backups.columns} rows=${runs.map(line)} empty=${loading ? t.loading : t.backups.none} />
+    <${SimpleTable} label=${t.backups.runs} columns=${t.backups.columns} rows=${runs.map(line)} empty=${emptyText({ loading, error }, t.backups.none)} />
   <//>`;
 }

@@ -1,13 +1,13 @@
 // The YAML editor, with field managers in the margin and schema-based completion.
 // It uses a plain textarea, which works with screen readers and phones; syntax highlighting is drawn in a layer behind it.
-import { html, useAsync, useEffect, useMemo, useRef, useState } from '../ui.js';
+import { html, shared, useAsync, useEffect, useMemo, useRef, useState } from '../ui.js';
 import { permission, useAllowed } from '../api/access.js';
 import { loadSchema } from '../api/schema.js';
 import { pathText, without } from '../model/changes.js';
 import { completions, fromYaml, outline, ownersOf, toYaml } from '../model/yaml.js';
 import { Problem } from '../parts/basics.js';
 import { t } from '../texts.js';
-import { Review } from './review.js';
+import { Restore, Review } from './review.js';
 
 /** Longer documents get no highlighting or margin, to keep typing responsive. */
 const MAX_DECORATED = 3000;
@@ -15,19 +15,20 @@ const LINE_REM = 1.25;
 const MAX_CHOICES = 10;
 
 /** Unsaved edits by object, which survive navigation to another view. */
-const drafts = new Map();
-addEventListener('beforeunload', event => drafts.size > 0 && event.preventDefault());
+const drafts = shared(new Map());
+addEventListener('beforeunload', event => drafts.get().size > 0 && event.preventDefault());
 
 const textOf = object => toYaml({ ...object, metadata: without(object.metadata, ['managedFields']) });
 
 const newer = (one, other) => (other?.metadata.resourceVersion - one.metadata.resourceVersion > 0 ? other : one);
 
-function useDraft(key) {
-  const [, redraw] = useState();
-  return [drafts.get(key), draft => {
-    if (draft) drafts.set(key, draft);
-    else drafts.delete(key);
-    redraw({});
+export function useDraft(kind, { namespace = '', name }) {
+  const key = `${kind.id}/${namespace}/${name}`;
+  const all = drafts.use();
+  return [all.get(key), draft => {
+    if (draft) all.set(key, draft);
+    else all.delete(key);
+    drafts.set(all);
   }];
 }
 
@@ -55,16 +56,16 @@ function Margin({ owners, managers }) {
 
 const coloured = (line, { keyStart = 0, keyEnd = 0 }) => [line.slice(0, keyStart), html`<b>${line.slice(keyStart, keyEnd)}</b>`, `${line.slice(keyEnd)}\n`];
 
-export function Editor({ kind, object, at, isNew, focus, onSaved }) {
+export function Editor({ kind, object, at, isNew, isDeleted, focus, onSaved }) {
   const area = useRef();
-  const [unsaved, setDraft] = useDraft(`${kind.id}/${object.metadata.namespace}/${object.metadata.name}`);
+  const [unsaved, setDraft] = useDraft(kind, object.metadata);
   const draft = at ? undefined : unsaved;
   const [caret, setCaret] = useState({ row: 0, column: 0 });
   const [offer, setOffer] = useState();
   const [reviewing, setReviewing] = useState(false);
   const schemaAt = useAsync(signal => loadSchema(kind, signal), [kind.id]).value ?? (() => undefined);
   // a new object's namespace is part of the text, so its dry run decides
-  const { allowed } = useAllowed({ allowed: isNew ? [] : [permission('patch', kind, object.metadata)] });
+  const { allowed } = useAllowed({ allowed: isNew || isDeleted ? [] : [permission('patch', kind, object.metadata)] });
   const readOnly = Boolean(at) || allowed === false || !kind.verbs.includes(isNew ? 'create' : 'patch');
   // do not update the text while it has focus
   const [held, setHeld] = useState();
@@ -130,6 +131,10 @@ export function Editor({ kind, object, at, isNew, focus, onSaved }) {
     onSaved?.(result);
   };
 
+  const closeReview = () => setReviewing(false);
+  // a manifest without a namespace belongs to the selected one
+  const edited = parsed.value && { ...parsed.value, metadata: { ...parsed.value.metadata, namespace: parsed.value.metadata.namespace || object.metadata.namespace } };
+
   const place = places[Math.min(caret.row, places.length - 1)];
   const chosen = offer?.choices[offer.active];
   const firstChoice = Math.max(0, (offer?.active ?? 0) - MAX_CHOICES + 1);
@@ -160,6 +165,7 @@ export function Editor({ kind, object, at, isNew, focus, onSaved }) {
         <p><code>${pathText(chosen?.type ? [...place.parent, chosen.name] : place.path)}</code> <span class="quiet">${t.editor.owners(ownersAt(place))}</span></p>
         <p class="quiet">${chosen?.description ?? schemaAt(place.path)?.description}</p>`}
     </div>
-    ${reviewing && html`<${Review} kind=${kind} title=${t.review.title} edit=${{ base: isNew ? undefined : base, edited: parsed.value }}
-      onSaved=${saved} onClose=${() => setReviewing(false)} />`}`;
+    ${reviewing && (isDeleted
+      ? html`<${Restore} kind=${kind} title=${t.review.title} past=${edited} onSaved=${saved} onClose=${closeReview} />`
+      : html`<${Review} kind=${kind} title=${t.review.title} edit=${{ base: isNew ? undefined : base, edited }} onSaved=${saved} onClose=${closeReview} />`)}`;
 }

@@ -3,7 +3,7 @@ import { html } from '../ui.js';
 import { kindById } from '../api/kinds.js';
 import { useTable } from '../api/live.js';
 import { clock } from '../model/format.js';
-import { Badge, Problem, SimpleTable } from '../parts/basics.js';
+import { Badge, Problem, SimpleTable, emptyText } from '../parts/basics.js';
 import { t } from '../texts.js';
 
 export const lastSeen = event => event.series?.lastObservedTime ?? event.lastTimestamp ?? event.eventTime ?? event.metadata.creationTimestamp;
@@ -27,6 +27,6 @@ export function Events({ object, at }) {
     event.reportingComponent || event.source?.component,
   ];
   return html`<div class="card"><${Problem} error=${error} />
-    <${SimpleTable} label=${t.object.tabs.events} columns=${t.events.columns} rows=${events.map(row)} empty=${loading ? t.loading : t.events.none} />
+    <${SimpleTable} label=${t.object.tabs.events} columns=${t.events.columns} rows=${events.map(row)} empty=${emptyText({ loading, error }, t.events.none)} />
   </div>`;
 }

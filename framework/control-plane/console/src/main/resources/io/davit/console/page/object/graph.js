@@ -11,8 +11,9 @@ import { t } from '../texts.js';
 const MAX_DEPENDENTS = 40;
 const MAX_LEVELS = 8;
 
-/** After the first scan of all kinds, only these and the kinds that had dependents are refreshed. */
+/** Between the scans of all kinds, only these and the kinds that had dependents are refreshed. */
 const USUAL_DEPENDENTS = ['pods', 'replicasets.apps', 'jobs.batch'];
+const REFRESHES_PER_SCAN = 4;
 
 const nodeOf = (kind, { uid, name, namespace }) => ({ kind, uid, name, namespace });
 
@@ -71,8 +72,10 @@ function Node({ node, below, current, above }) {
 
 export function Graph({ kind, object: { metadata }, at }) {
   const worthReading = useRef();
+  const refreshes = useRef(1);
   const graph = useAsync(async signal => {
-    const kinds = storedKinds().filter(each => (each.namespaced || !metadata.namespace) && (at || (worthReading.current?.has(each.id) ?? true)));
+    const scans = at || !worthReading.current || refreshes.current++ % REFRESHES_PER_SCAN === 0;
+    const kinds = storedKinds().filter(each => (each.namespaced || !metadata.namespace) && (scans || worthReading.current.has(each.id)));
     const [chains, owned] = await Promise.all([climb(kind, metadata, at, signal), ownedObjects(kinds, metadata.namespace, at, signal)]);
     signal.throwIfAborted();
     worthReading.current = new Set([...USUAL_DEPENDENTS, ...[...owned.values()].flat().map(node => node.kind.id)]);

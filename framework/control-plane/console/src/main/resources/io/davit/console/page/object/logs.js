@@ -1,5 +1,5 @@
 // Follows a container's log.
-import { html, useLayoutEffect, useRef, useState, useTask } from '../ui.js';
+import { html, pause, useLayoutEffect, useRef, useState, useTask } from '../ui.js';
 import { lines, request } from '../api/client.js';
 import { pathOfObject } from '../api/kinds.js';
 import { useKeys } from '../keys.js';
@@ -8,6 +8,7 @@ import { t } from '../texts.js';
 
 const KEPT_LINES = 5000;
 const DRAW_EVERY = 100;
+const RETRY_AFTER = 2000;
 
 /** ANSI escape sequences. */
 const withoutEscapes = text => text.replace(/\x1b\[[0-9;?]*[A-Za-z]/g, '');
@@ -38,6 +39,7 @@ export function Logs({ kind, object, at }) {
   const [filter, setFilter] = useState('');
   const [log, setLog] = useState({ lines: [] });
   const status = [...(object.status?.containerStatuses ?? []), ...(object.status?.initContainerStatuses ?? [])].find(each => each.name === container);
+  const isRunning = Boolean(status?.state?.running);
   useKeys({ '/': () => field.current.select() });
   useTask(async signal => {
     let kept = [];
@@ -46,19 +48,27 @@ export function Logs({ kind, object, at }) {
       timer = undefined;
       if (!signal.aborted) setLog({ lines: kept });
     };
-    try {
+    const read = async () => {
       const query = { container, ...options, follow: !options.previous, tailLines: KEPT_LINES };
       const response = await request(`${pathOfObject(kind, object)}/log`, { query, accept: '*/*', signal });
-      setLog({ lines: kept });
+      kept = [];
+      timer ??= setTimeout(draw, DRAW_EVERY);
       for await (const batch of lines(response)) {
         kept = kept.concat(batch.map(withoutEscapes)).slice(-KEPT_LINES);
         timer ??= setTimeout(draw, DRAW_EVERY);
       }
-    } catch (error) {
+    };
+    // The log of a running container has no end, so a response that ends was cut off.
+    while (!signal.aborted) {
+      const error = await read().catch(failure => (failure instanceof TypeError ? { message: t.logs.interrupted } : failure));
       clearTimeout(timer);
+      timer = undefined;
       if (!signal.aborted) setLog({ lines: kept, error });
+      const isFinal = !error || error.code === 400;
+      if (error?.code === 403 || (isFinal && (options.previous || !isRunning))) return;
+      await pause(RETRY_AFTER, signal);
     }
-  }, [container, options, status?.restartCount, Boolean(status?.state?.running)]);
+  }, [object.metadata.uid, container, options, status?.restartCount, isRunning]);
   const option = name => html`<label class="check">
     <input type="checkbox" checked=${options[name]} onChange=${() => setOptions({ ...options, [name]: !options[name] })} />${t.logs[name]}</label>`;
   return html`<div class="tools bar">${choice}

@@ -4,7 +4,7 @@ import { permission, useAllowed } from '../api/access.js';
 import { pathOfObject } from '../api/kinds.js';
 import { patch } from '../api/write.js';
 import { clock } from '../model/format.js';
-import { Card, Facts, Problem, Quiet } from '../parts/basics.js';
+import { Card, Facts, Problem, Quiet, emptyText } from '../parts/basics.js';
 import { t } from '../texts.js';
 import { lastSeen, useEvents } from './events.js';
 
@@ -14,7 +14,7 @@ const ANNOTATION = 'davit.io/explain';
 const factsOf = (message = '') => message.split('\n').map(line => /^([A-Z][a-z ]+): (.*)$/.exec(line)?.slice(1) ?? ['', line]);
 
 export function Reconciles({ kind, object, at }) {
-  const { events, error } = useEvents(object, at, 'Reconciled');
+  const { events, loading, error } = useEvents(object, at, 'Reconciled');
   const switching = useAction();
   const { allowed } = useAllowed({ allowed: [permission('patch', kind, object.metadata)] });
   const isOn = object.metadata.annotations?.[ANNOTATION] === 'true';
@@ -26,6 +26,6 @@ export function Reconciles({ kind, object, at }) {
   return html`<${Card} title=${t.reconciles.title} wide
     tools=${!at && allowed && html`<button disabled=${switching.busy} onClick=${toggle}>${isOn ? t.reconciles.stop : t.reconciles.record}</button>`}>
     <${Problem} error=${error ?? switching.error} />
-    ${events.length ? html`<ol class="timeline">${events.map(entry)}</ol>` : html`<${Quiet}>${isOn ? t.reconciles.waiting : t.reconciles.off}<//>`}
+    ${events.length ? html`<ol class="timeline">${events.map(entry)}</ol>` : html`<${Quiet}>${emptyText({ loading, error }, isOn ? t.reconciles.waiting : t.reconciles.off)}<//>`}
   <//>`;
 }

@@ -1,6 +1,8 @@
 // An object's summary and diagnosis.
 import { html, useState } from '../ui.js';
 import { url } from '../api/client.js';
+import { isCustom } from '../api/kinds.js';
+import { hasExplanations } from '../api/session.js';
 import { isMap } from '../model/changes.js';
 import { clock, itemsOf, quantity, selectorText, toneOf, toneOfCondition } from '../model/format.js';
 import { Ago, Badge, Card, Facts, Quiet, Reference, SimpleTable } from '../parts/basics.js';
@@ -49,7 +51,7 @@ function Conditions({ object }) {
 }
 
 function Why({ title = t.why.title, topic, object: { metadata }, at, ...more }) {
-  return html`<${Card} title=${title} wide>${at
+  return hasExplanations() && html`<${Card} title=${title} wide>${at
     ? html`<${Quiet}>${t.why.past}<//>`
     : html`<${Explanation} topic=${topic} query=${{ namespace: metadata.namespace, name: metadata.name }} version=${metadata.resourceVersion} ...${more} />`}<//>`;
 }
@@ -71,7 +73,7 @@ function Placement({ object: { metadata: { namespace, name }, spec }, at }) {
   const [open, setOpen] = useState(false);
   return html`<${Card} title=${t.why.placement} wide>
     <div class="tools"><${Reference} to=${{ kind: 'Node', name: spec.nodeName }} />
-      ${!at && html`<button class="link" aria-expanded=${open} onClick=${() => setOpen(!open)}>${t.why.thisNode}</button>
+      ${!at && hasExplanations() && html`<button class="link" aria-expanded=${open} onClick=${() => setOpen(!open)}>${t.why.thisNode}</button>
         <a href=${link(['connection'], { ns: namespace, from: name })}>${t.why.connectFrom}</a>`}</div>
     ${open && !at && html`<${Explanation} topic="schedule" query=${{ namespace, name }} />`}
   <//>`;
@@ -83,9 +85,10 @@ function Data({ object: { data = {} } }) {
 }
 
 function ofPod(props) {
-  const { metadata, spec } = props.object;
+  const { metadata, spec, status } = props.object;
+  const scheduled = itemsOf(status?.conditions).find(each => each.type === 'PodScheduled');
   return html`<${Why} topic="pod" folded ...${props} />
-    ${!spec.nodeName && html`<${Why} title=${t.why.scheduling} topic="schedule" ...${props} />`}
+    ${!spec.nodeName && html`<${Why} title=${t.why.scheduling} topic="schedule" fallback=${scheduled?.message} ...${props} />`}
     <${Containers} ...${props} />
     <${Network} ...${props} />
     <${Environment} ...${props} />
@@ -118,7 +121,7 @@ function ofService(props) {
   const { metadata: { namespace, name }, spec } = props.object;
   const explain = port => link(['connection'], { ns: namespace, to: `${name}:${port.port}`, protocol: port.protocol });
   const rows = (spec.ports ?? []).map(port => [
-    `${spec.clusterIP}:${port.port}/${port.protocol}`, port.targetPort, html`<a href=${explain(port)}>${t.why.connectTo}</a>`,
+    `${spec.clusterIP}:${port.port}/${port.protocol}`, port.targetPort, hasExplanations() && html`<a href=${explain(port)}>${t.why.connectTo}</a>`,
   ]);
   return html`${rows.length > 0 && html`<${Card} title=${t.summary.ports} wide><${SimpleTable} label=${t.summary.ports} columns=${t.summary.portColumns} rows=${rows} /><//>`}
     ${ofSelectingPods(props)}`;
@@ -149,11 +152,11 @@ const CARDS = new Map(Object.entries({
 
 export function Summary(props) {
   const { kind, object } = props;
-  const mayHaveOperator = (kind.group.includes('.') && !kind.group.endsWith('.k8s.io')) || object.metadata.annotations?.['davit.io/explain'];
+  const mayHaveOperator = isCustom(kind) || object.metadata.annotations?.['davit.io/explain'];
   return html`<div class="cards">
     ${CARDS.get(kind.id)?.(props)}
-    ${mayHaveOperator && html`<${Reconciles} ...${props} />`}
     <${Conditions} object=${object} />
     <${Metadata} object=${object} />
+    ${mayHaveOperator && html`<${Reconciles} ...${props} />`}
   </div>`;
 }

@@ -5,7 +5,7 @@ import { kindById } from '../api/kinds.js';
 import { useTable } from '../api/live.js';
 import { useClock } from '../api/time.js';
 import { age, quantity, selectorText } from '../model/format.js';
-import { Card, Problem, Quiet, SimpleTable } from '../parts/basics.js';
+import { Card, Problem, Quiet, SimpleTable, emptyText } from '../parts/basics.js';
 import { Usage, limitsOf } from '../parts/chart.js';
 import { cellOf } from '../parts/table.js';
 import { objectLink } from '../route.js';
@@ -25,6 +25,7 @@ function progressOf(object, { wanted, all, updated, available }) {
   if (object.spec.paused) return t.rollout.paused;
   if ((object.status?.observedGeneration ?? 0) < object.metadata.generation) return t.rollout.unseen;
   if (object.status.conditions?.some(each => each.reason === 'ProgressDeadlineExceeded')) return t.rollout.stalled;
+  if (updated < wanted && object.spec.updateStrategy?.type === 'OnDelete') return t.rollout.onDelete(updated, wanted);
   if (updated < wanted) return t.rollout.updating(updated, wanted);
   if (all > updated) return t.rollout.removing(all - updated);
   return available < updated ? t.rollout.starting(available, updated) : t.rollout.complete;
@@ -49,7 +50,7 @@ function Newest({ kindId, title, empty, filter = () => true, table: { columns, r
   };
   const newestFirst = rows.filter(filter).sort((one, other) => other.created - one.created || one.key.localeCompare(other.key));
   return html`<${Card} title=${title} wide><${Problem} error=${error} />
-    <${SimpleTable} label=${title} columns=${shown.map(column => column.name)} empty=${loading ? t.loading : empty}
+    <${SimpleTable} label=${title} columns=${shown.map(column => column.name)} empty=${emptyText({ loading, error }, empty)}
       rows=${newestFirst.slice(0, MAX_ROWS).map(row => shown.map(cell(row)))} />
     ${newestFirst.length > MAX_ROWS && html`<${Quiet}>${t.more(newestFirst.length - MAX_ROWS)}<//>`}
   <//>`;

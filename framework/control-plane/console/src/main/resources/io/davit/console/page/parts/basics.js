@@ -29,13 +29,17 @@ export function Problem({ error }) {
   return html`<p class="problem" role="alert">${error.message}</p>`;
 }
 
-/** Renders a useAsync result with `show` once it has loaded. */
-export function Loaded({ state, show }) {
+/** Renders a useAsync result with `show` once it has loaded, or `forbidden` for a user who lacks a permission. */
+export function Loaded({ state, show, forbidden }) {
+  if (state.error?.code === 403 && forbidden) return forbidden;
   if (state.error) return html`<${Problem} error=${state.error} />`;
   return state.value === undefined ? html`<${Quiet}>${t.loading}<//>` : show(state.value);
 }
 
 export const Quiet = ({ children }) => html`<p class="quiet">${children}</p>`;
+
+/** The text for a list without items. Only a list that has loaded is known to be empty. */
+export const emptyText = ({ loading, error }, text) => (error ? '' : loading ? t.loading : text);
 
 export const Badge = ({ tone, children }) => html`<span class="badge ${tone}">${children}</span>`;
 
@@ -43,7 +47,7 @@ export const Preformatted = ({ label, children }) => html`<pre class="text" tabi
 
 /** A short table; `rows` are arrays of cells. */
 export function SimpleTable({ label, columns, rows, empty }) {
-  if (!rows.length) return html`<${Quiet}>${empty}<//>`;
+  if (!rows.length) return empty && html`<${Quiet}>${empty}<//>`;
   return html`<div class="scroll" tabindex="0" role="group" aria-label=${label}><table class="simple">
     <thead><tr>${columns.map(name => html`<th scope="col">${name}</th>`)}</tr></thead>
     <tbody>${rows.map(cells => html`<tr>${cells.map(cell => html`<td>${cell}</td>`)}</tr>`)}</tbody>

@@ -6,7 +6,7 @@ import { changesBetween } from '../model/changes.js';
 import { clock } from '../model/format.js';
 import { objectLink } from '../route.js';
 import { t } from '../texts.js';
-import { Badge, Loaded, Problem, Quiet, Reference } from './basics.js';
+import { Badge, Loaded, Problem, Quiet, Reference, emptyText } from './basics.js';
 import { Diff } from './diff.js';
 
 export const VERB_TONES = { created: 'good', deleted: 'bad', terminating: 'bad', changed: 'info' };
@@ -61,6 +61,6 @@ export function Changes({ changes, most, empty = t.changes.none }) {
   return html`<${Problem} error=${changes.error ?? more.error} />
     ${changes.items.length
       ? html`<ol class="timeline">${changes.items.slice(0, most).map(entry)}</ol>`
-      : html`<${Quiet}>${changes.loading ? t.loading : empty}<//>`}
+      : html`<${Quiet}>${emptyText(changes, changes.older ? t.changes.noneLately : empty)}<//>`}
     ${changes.older && !most && html`<button disabled=${more.busy} onClick=${() => more.run(changes.older)}>${t.changes.older}</button>`}`;
 }

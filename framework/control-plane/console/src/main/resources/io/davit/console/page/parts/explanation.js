@@ -2,10 +2,10 @@
 import { html, useAsync } from '../ui.js';
 import { ask } from '../api/client.js';
 import { t } from '../texts.js';
-import { Loaded, Preformatted } from './basics.js';
+import { Loaded, Preformatted, Quiet } from './basics.js';
 
-/** Reloads when `version` changes. With `folded`, the details start collapsed. */
-export function Explanation({ topic, query, version, folded, every }) {
+/** Reloads when `version` changes. With `folded`, the details start collapsed. A user who lacks a permission gets the `fallback` sentence. */
+export function Explanation({ topic, query, version, folded, every, fallback }) {
   const answer = useAsync(signal => ask(topic, query, signal), [topic, JSON.stringify(query), version], every);
   const show = ({ text }) => {
     const [sentence, ...rest] = text.trim().split('\n');
@@ -13,5 +13,6 @@ export function Explanation({ topic, query, version, folded, every }) {
     return html`<p class="verdict">${sentence}</p>
       ${rest.length > 0 && (folded ? html`<details><summary>${t.why.details}</summary>${details}</details>` : details)}`;
   };
-  return html`<${Loaded} state=${answer} show=${show} />`;
+  const forbidden = html`${fallback && html`<p class="verdict">${fallback}</p>`}<${Quiet}>${t.why.forbidden}<//>`;
+  return html`<${Loaded} state=${answer} show=${show} forbidden=${forbidden} />`;
 }

@@ -1,6 +1,7 @@
 // The navigation sidebar: views and kinds.
 import { html } from '../ui.js';
-import { kindById, kinds, titleOf } from '../api/kinds.js';
+import { isCustom, kindById, kinds, titleOf } from '../api/kinds.js';
+import { hasExplanations } from '../api/session.js';
 import { hasHistory } from '../api/time.js';
 import { link } from '../route.js';
 import { t } from '../texts.js';
@@ -12,29 +13,31 @@ const EVERYDAY = {
   cluster: ['nodes', 'namespaces', 'events'],
 };
 
-const isBuiltIn = group => !group.includes('.') || group.endsWith('.k8s.io');
+/** Up to this many custom kinds are shown expanded, not counting Davit's own. */
+const MAX_EXPANDED = 15;
 
 /** The views available for this cluster. */
 export function viewNames() {
-  return ['overview', ...(hasHistory() ? ['timeline', 'compare'] : []), 'connection', 'policies', ...(kindById('backupruns.davit.io') ? ['backups'] : [])];
+  const has = { overview: true, timeline: hasHistory(), compare: hasHistory(), connection: hasExplanations(), policies: hasExplanations(), backups: kindById('backupruns.davit.io') };
+  return Object.keys(has).filter(name => has[name]);
 }
 
 export function Sidebar({ view, kindId, onChosen }) {
   const all = kinds.use();
   const item = (target, text, isCurrent) => html`<li><a href=${target} onClick=${onChosen} aria-current=${isCurrent ? 'page' : undefined}>${text}</a></li>`;
   const list = some => html`<ul>${some.map(kind => item(link(['list', kind.id]), titleOf(kind), kind.id === kindId))}</ul>`;
-  const others = Map.groupBy(all.filter(kind => !Object.values(EVERYDAY).flat().includes(kind.id)), kind => kind.group);
-  const groups = (title, wanted) => {
-    const names = [...others.keys()].filter(wanted).sort();
-    return names.length > 0 && html`<p class="group">${title}</p>${names.map(name => html`
-      <details key=${name} open=${others.get(name).some(kind => kind.id === kindId) || undefined}>
-        <summary>${name || t.nav.core}</summary>${list(others.get(name))}
-      </details>`)}`;
-  };
+  const others = all.filter(kind => !Object.values(EVERYDAY).flat().includes(kind.id));
+  const added = others.filter(kind => isCustom(kind) && kind.group !== 'davit.io');
+  const isOpen = kind => kind.id === kindId || (added.length <= MAX_EXPANDED && added.includes(kind));
+  const groups = some => [...Map.groupBy(some, kind => kind.group)].sort(([one], [other]) => one.localeCompare(other)).map(([name, members]) => html`
+    <details key=${name} open=${members.some(isOpen) || undefined}><summary>${name || t.nav.core}</summary>${list(members)}</details>`);
+  const section = (title, some, show) => some.length > 0 && html`<p class="group">${title}</p>${show(some)}`;
+  const custom = section(t.nav.custom, others.filter(isCustom), groups);
   return html`<nav class="sidebar" id="sidebar" aria-label=${t.nav.title}>
     <ul>${viewNames().map(name => item(link([name]), t.views[name], name === view))}</ul>
-    ${Object.entries(EVERYDAY).map(([name, ids]) => html`<p class="group">${t.nav.groups[name]}</p>${list(ids.map(kindById).filter(Boolean))}`)}
-    ${groups(t.nav.custom, group => !isBuiltIn(group))}
-    ${groups(t.nav.builtIn, isBuiltIn)}
+    ${added.length <= MAX_EXPANDED && custom}
+    ${Object.entries(EVERYDAY).map(([name, ids]) => section(t.nav.groups[name], ids.map(kindById).filter(Boolean), list))}
+    ${added.length > MAX_EXPANDED && custom}
+    ${section(t.nav.builtIn, others.filter(kind => !isCustom(kind)), groups)}
   </nav>`;
 }

@@ -2,7 +2,7 @@
 import { html, useLayoutEffect, useMemo, useRef, useState } from '../ui.js';
 import { useClock } from '../api/time.js';
 import { useKeys } from '../keys.js';
-import { age, isShort, millisOf, toneOf } from '../model/format.js';
+import { age, isQuantity, isShort, millisOf, quantity, toneOf } from '../model/format.js';
 import { go, objectLink } from '../route.js';
 import { t } from '../texts.js';
 import { Badge } from './basics.js';
@@ -38,14 +38,22 @@ function columnsOf(definitions, withNamespace, wide) {
 
 const order = (one, other) => (one < other ? -1 : one > other ? 1 : 0);
 
-function comparator(column, descending) {
+/** Maps the cells of a column to numbers. All cells together decide whether `5m` is a quantity or a duration. */
+function numbersOf(cells) {
+  const numeric = [...new Set(cells)].filter(cell => !Number.isNaN(parseFloat(cell)));
+  const number = numeric.every(isQuantity) ? quantity : numeric.every(cell => millisOf(cell) >= 0) ? millisOf : parseFloat;
+  return new Map(numeric.map(cell => [cell, number(cell)]));
+}
+
+function comparator(column, rows, descending) {
   if (!column) return (one, other) => order(one.key, other.key);
   const sign = descending ? -1 : 1;
-  const number = value => (column.isLink ? NaN : parseFloat(value));
+  const numbers = numbersOf(column.isLink || column.moment ? [] : rows.map(column.value));
+  const number = cell => numbers.get(cell) ?? -Infinity;
   return (one, other) => {
     if (column.moment) return sign * (column.moment(other) - column.moment(one)) || order(one.key, other.key);
     const [a, b] = [column.value(one) ?? '', column.value(other) ?? ''];
-    return sign * (number(a) - number(b) || order(a, b)) || order(one.key, other.key);
+    return sign * (order(number(a), number(b)) || order(a, b)) || order(one.key, other.key);
   };
 }
 
@@ -78,7 +86,7 @@ export function Table({ kind, label, table, filter, withNamespace, wide, keys })
   const [sight, setSight] = useState({ first: 0, count: 40 });
   const columns = useMemo(() => columnsOf(table.columns, withNamespace, wide), [table.columns, withNamespace, wide]);
   const rows = useMemo(
-    () => matching(table.rows.sort(comparator(columns.find(column => column.name === sort.name), sort.descending)), filter),
+    () => matching(table.rows.sort(comparator(columns.find(column => column.name === sort.name), table.rows, sort.descending)), filter),
     [table, filter, sort],
   );
   const selected = useMemo(() => Math.max(0, selectedKey ? rows.findIndex(row => row.key === selectedKey) : 0), [table, rows, sort, selectedKey]);

@@ -7,7 +7,7 @@ import { useObject } from '../api/live.js';
 import { hasHistory, useChanges } from '../api/time.js';
 import { useKeys } from '../keys.js';
 import { ActionButtons, ActionDialog, actionKeys } from '../object/actions.js';
-import { Editor } from '../object/editor.js';
+import { Editor, useDraft } from '../object/editor.js';
 import { Events } from '../object/events.js';
 import { Graph } from '../object/graph.js';
 import { Logs } from '../object/logs.js';
@@ -17,7 +17,7 @@ import { Summary } from '../object/summary.js';
 import { Tree } from '../object/tree.js';
 import { Badge, Heading, Problem, Quiet } from '../parts/basics.js';
 import { Changes, PeopleOnly } from '../parts/changes.js';
-import { go, link, objectLink } from '../route.js';
+import { adjust, go, link, objectLink } from '../route.js';
 import { t } from '../texts.js';
 
 /** All retained revisions, including those after the displayed one. */
@@ -44,15 +44,22 @@ export default function ObjectView({ kind, parts: [, , scope = '', name = '', wa
   const { object, at: objectAt, loading, error } = useObject(kind, namespace, name, at);
   const [action, setAction] = useState();
   const tabs = tabsOf(kind);
-  const tab = tabs.includes(wanted) ? wanted : 'summary';
+  const isMissing = !object && !loading && !error;
+  // unsaved text outlives its object
+  const [draft] = useDraft(kind, { namespace, name });
+  const orphan = !object && !at && !loading && draft?.base;
+  const tab = orphan ? 'yaml' : tabs.includes(wanted) ? wanted : 'summary';
   const restricted = kind.id === 'pods' ? { logs: [permission('get', kind, { namespace, name, subresource: 'log' })], shell: toExec(kind, { namespace, name }) } : {};
   const allowed = useAllowed(restricted);
   const offered = tabs.filter(each => each === tab || !restricted[each] || allowed[each]);
   const tabLink = (other, more) => objectLink(kind.id, namespace, name, other, more);
   useKeys({ ...actionKeys(kind, at, { show: (other, more) => go(tabLink(other, more)), act: other => object && setAction(other) }), Escape: () => go(link(['list', kind.id])) });
   const above = html`<a href=${link(['list', kind.id])}>${titleOf(kind)}</a>${namespace && html` / <a href=${link(['list', kind.id], { ns: namespace })}>${namespace}</a>`}`;
-  const isMissing = !object && !loading && !error;
   const close = () => setAction();
+  const showRestored = () => {
+    close();
+    adjust({ at: undefined });
+  };
   return html`
     <${Heading} title=${name} above=${above} note=${object?.metadata?.deletionTimestamp && html`<${Badge} tone="busy">${t.object.terminating}<//>`}>
       ${object && !at && html`<${ActionButtons} kind=${kind} object=${object} onChosen=${setAction} />`}
@@ -60,15 +67,17 @@ export default function ObjectView({ kind, parts: [, , scope = '', name = '', wa
         disabled=${objectAt !== at} onClick=${() => setAction('restore')} />`}
     <//>
     <${Problem} error=${error} />
-    ${isMissing && html`<p class="verdict">${at ? t.object.missingThen(kind.kind) : t.object.missing(kind.kind)}</p>
+    ${isMissing && orphan && html`<p class="problem warning" role="alert">${t.editor.deleted(kind.kind)}</p>`}
+    ${isMissing && !orphan && html`<p class="verdict">${at ? t.object.missingThen(kind.kind) : t.object.missing(kind.kind)}</p>
       ${hasHistory() && html`<${History} kind=${kind} namespace=${namespace} name=${name} />`}`}
     ${loading && html`<${Quiet}>${t.loading}<//>`}
     ${object && html`
       <nav class="tabs" aria-label=${t.object.tabsLabel}>
         ${offered.map(each => html`<a href=${tabLink(each)} aria-current=${each === tab ? 'page' : undefined}>${t.object.tabs[each]}</a>`)}
-      </nav>
-      <${TABS[tab]} key=${tab} kind=${kind} object=${object} namespace=${namespace} name=${name} at=${objectAt} focus=${params.edit} />`}
+      </nav>`}
+    ${(object || orphan) && html`<${TABS[tab]} key=${tab} kind=${kind} object=${object ?? orphan} isDeleted=${!object} namespace=${namespace} name=${name}
+      at=${objectAt} focus=${params.edit} />`}
     ${action === 'restore'
-      ? object && html`<${Restore} kind=${kind} past=${object} onClose=${close} />`
+      ? object && html`<${Restore} kind=${kind} past=${object} onSaved=${showRestored} onClose=${close} />`
       : action && object && html`<${ActionDialog} kind=${kind} action=${action} namespace=${namespace} name=${name} uid=${object.metadata.uid} onClose=${close} />`}`;
 }

@@ -1,10 +1,11 @@
 // An overview of the cluster or a namespace: unhealthy objects, resource usage and recent changes.
-import { html } from '../ui.js';
-import { permission, useAllowed } from '../api/access.js';
-import { kindById, titleOf } from '../api/kinds.js';
+import { html, pause, useState, useTask } from '../ui.js';
+import { isAllowed, permission, useAllowed } from '../api/access.js';
+import { eachAtOnce, pages } from '../api/client.js';
+import { isCustom, kindById, kinds, pathOf, titleOf } from '../api/kinds.js';
 import { useTable } from '../api/live.js';
 import { hasHistory, useChanges } from '../api/time.js';
-import { isShort, quantity, toneOf } from '../model/format.js';
+import { healthOf, isShort, quantity, toneOf } from '../model/format.js';
 import { Badge, Card, Heading, Quiet, SimpleTable } from '../parts/basics.js';
 import { Changes } from '../parts/changes.js';
 import { Usage, limitsOf } from '../parts/chart.js';
@@ -12,8 +13,14 @@ import { link, objectLink } from '../route.js';
 import { t } from '../texts.js';
 
 const MOST = 12;
+const POLL_EVERY = 3000;
 
-/** Returns `{kind, table, troubles}`, where `troubles` are the rows whose Status or Ready column is unhealthy. It has no kind if the user cannot list it. */
+/** The pause after a poll is at least this many times its duration, which limits the load on a large cluster. */
+const REST_FACTOR = 5;
+
+const isTrouble = tone => tone === 'bad' || tone === 'busy';
+
+/** Returns `{kind, count, healthy, troubles, loading, error}`, judged by the Status and Ready columns. It has no kind if the user cannot list it. */
 function useHealth(id, namespace, at) {
   const served = kindById(id);
   const { list } = useAllowed(served ? { list: [permission('list', served, { namespace })] } : {});
@@ -23,17 +30,50 @@ function useHealth(id, namespace, at) {
   const troubles = table.rows.flatMap(row => {
     const word = row.cells[status] ?? '';
     const tone = toneOf(word);
-    if (tone === 'bad' || tone === 'busy') return [{ kind, row, tone, text: word }];
+    if (isTrouble(tone)) return [{ kind, row, tone, text: word }];
     return word !== 'Completed' && isShort(row.cells[ready]) ? [{ kind, row, tone: 'busy', text: t.overview.ready(row.cells[ready]) }] : [];
   });
-  return { kind, table, troubles, pending: served && list === undefined };
+  return { ...table, kind, count: table.rows.length, healthy: table.rows.length - troubles.length, troubles, pending: served && list === undefined };
 }
 
-function Tile({ kind, table, troubles }) {
-  const note = table.error ? t.overview.unreadable : troubles.length ? t.overview.unwell(troubles.length) : t.overview.well;
+/** The same for a custom kind, judged by its conditions. */
+async function readHealth(kind, namespace, at, signal) {
+  const health = { kind, count: 0, healthy: 0, troubles: [] };
+  for await (const page of pages(pathOf(kind, namespace), { at, signal })) {
+    for (const object of page.items) {
+      const state = healthOf(object);
+      health.count++;
+      if (state.tone === 'good') health.healthy++;
+      if (isTrouble(state.tone)) health.troubles.push({ kind, row: { namespace: object.metadata.namespace, name: object.metadata.name }, ...state });
+    }
+  }
+  return health;
+}
+
+/** Returns the health of the custom kinds that the user can list; undefined at first. They are polled, because there can be too many for a watch each. */
+function useCustomHealth(namespace, at) {
+  const custom = kinds.use().filter(isCustom);
+  const [all, setAll] = useState();
+  useTask(async signal => {
+    do {
+      const start = performance.now();
+      const found = new Map();
+      await eachAtOnce(custom, async kind => {
+        if (await isAllowed(permission('list', kind, { namespace }))) found.set(kind, await readHealth(kind, namespace, at, signal).catch(error => ({ kind, troubles: [], error })));
+      });
+      if (!signal.aborted) setAll(custom.flatMap(kind => found.get(kind) ?? []));
+      await pause(Math.max(POLL_EVERY, REST_FACTOR * (performance.now() - start)), signal);
+      while (document.hidden && !signal.aborted) await pause(POLL_EVERY, signal);
+    } while (!at && !signal.aborted);
+  }, [custom.map(kind => kind.base + kind.plural).join(), at]);
+  return all;
+}
+
+function Tile({ kind, count, healthy, troubles, error }) {
+  const [tone, note] = error ? ['', t.overview.unreadable] : troubles.length ? ['busy', t.overview.unwell(troubles.length)] : ['good', count > 0 && healthy === count && t.overview.well];
   return html`<a class="card tile" href=${link(['list', kind.id])}>
-    <span>${titleOf(kind)}</span><strong>${table.error ? '–' : table.rows.length.toLocaleString('en')}</strong>
-    ${(table.rows.length > 0 || table.error) && html`<${Badge} tone=${table.error ? '' : troubles.length ? 'busy' : 'good'}>${note}<//>`}
+    <span>${titleOf(kind)}</span><strong>${error ? '–' : count.toLocaleString('en')}</strong>
+    ${note && html`<${Badge} tone=${tone}>${note}<//>`}
   </a>`;
 }
 
@@ -47,18 +87,21 @@ function Recent({ namespace, at }) {
 export default function Overview({ namespace, at }) {
   const nodes = useHealth('nodes', namespace, at);
   const wanted = [useHealth('pods', namespace, at), useHealth('deployments.apps', namespace, at), nodes];
+  const custom = useCustomHealth(namespace, at);
   const heading = html`<${Heading} title=${t.views.overview} note=${namespace || t.allNamespaces} />`;
   if (wanted.some(each => each.pending)) return heading;
-  const all = wanted.filter(each => each.kind);
-  if (!all.length) return html`${heading}<${Quiet}>${t.overview.nothingListable}<//>`;
-  const capacity = limitsOf(t.usage.allocatable, name => nodes.table.rows.reduce((sum, row) => sum + quantity(row.object.status?.allocatable?.[name]), 0));
+  const builtIn = wanted.filter(each => each.kind);
+  // an empty custom kind only gets a tile where there is nothing else to start from
+  const all = [...builtIn, ...(custom ?? []).filter(each => each.count !== 0 || !builtIn.length)];
+  if (!all.length) return html`${heading}<${Quiet}>${custom ? t.overview.nothingListable : t.loading}<//>`;
+  const capacity = limitsOf(t.usage.allocatable, name => nodes.rows.reduce((sum, row) => sum + quantity(row.object.status?.allocatable?.[name]), 0));
   const troubles = all.flatMap(each => each.troubles).sort((one, other) => (other.tone === 'bad') - (one.tone === 'bad'));
-  const rows = troubles.slice(0, MOST).map(({ kind, row, tone, text }) => [
-    html`<a href=${objectLink(kind.id, row.namespace, row.name)}>${kind.kind} ${row.namespace && !namespace ? row.key : row.name}</a>`,
-    html`<${Badge} tone=${tone}>${text}<//>`,
+  const rows = troubles.slice(0, MOST).map(({ kind, row, tone, text, message }) => [
+    html`<a href=${objectLink(kind.id, row.namespace, row.name)}>${kind.kind} ${row.namespace && !namespace ? `${row.namespace}/` : ''}${row.name}</a>`,
+    html`<${Badge} tone=${tone}>${text}<//> <span class="quiet">${message}</span>`,
   ]);
-  const unreadable = all.every(each => each.table.error) && all[0]?.table.error;
-  const empty = all.some(each => each.table.loading) ? t.loading : unreadable ? unreadable.message : t.overview.nothingWrong;
+  const unreadable = all.find(each => each.error)?.error;
+  const empty = !custom || all.some(each => each.loading) ? t.loading : unreadable ? unreadable.message : t.overview.nothingWrong;
   return html`${heading}
     <div class="tiles">${all.map(each => html`<${Tile} ...${each} />`)}</div>
     <div class="cards">
@@ -67,7 +110,7 @@ export default function Overview({ namespace, at }) {
           <${SimpleTable} label=${t.overview.attention} columns=${t.overview.columns} rows=${rows} empty=${empty} />
           ${troubles.length > MOST && html`<${Quiet}>${t.more(troubles.length - MOST)}<//>`}
         <//>
-        <${Usage} path=${namespace ? `namespaces/${encodeURIComponent(namespace)}/pods` : nodes.kind ? 'nodes' : 'pods'} limits=${capacity} />
+        ${kindById('pods') && html`<${Usage} path=${namespace ? `namespaces/${encodeURIComponent(namespace)}/pods` : nodes.kind ? 'nodes' : 'pods'} limits=${capacity} />`}
       </div>
       ${hasHistory() && html`<${Recent} namespace=${namespace} at=${at} />`}
     </div>`;

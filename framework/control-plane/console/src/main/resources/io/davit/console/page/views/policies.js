@@ -23,7 +23,7 @@ function Verdicts({ title, readyMade, namespace }) {
       rows=${findings.filter(each => !namespace || each.object.metadata.namespace === namespace).sort(namespacedFirst).map(row)} />
     ${leftOut > 0 && html`<${Quiet}>${t.more(leftOut)}<//>`}
     ${missed.map(why => html`<${Quiet}>${t.policies.missed(why)}<//>`)}`);
-  return html`<${Card} title=${title} wide><${Loaded} state=${scan} show=${show} /><//>`;
+  return html`<${Card} title=${title} wide><${Loaded} state=${scan} show=${show} forbidden=${html`<${Quiet}>${t.policies.forbidden}<//>`} /><//>`;
 }
 
 export default function Policies({ namespace, at }) {
