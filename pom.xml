@@ -69,6 +69,7 @@
     <module>framework/control-plane/controllers</module>
     <module>framework/control-plane/assembly</module>
     <module>framework/control-plane/spring-boot-starter</module>
+    <module>framework/control-plane/console-spring-boot-starter</module>
     <module>framework/node/kubelet</module>
     <module>framework/node/network</module>
     <module>framework/node/dns</module>

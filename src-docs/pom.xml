@@ -117,6 +117,11 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
+      <artifactId>davit-console-spring-boot-starter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
       <artifactId>davit-annotations</artifactId>
       <scope>test</scope>
     </dependency>

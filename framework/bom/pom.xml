@@ -255,6 +255,11 @@
       </dependency>
       <dependency>
         <groupId>io.davit</groupId>
+        <artifactId>davit-console-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.davit</groupId>
         <artifactId>davit-load-balancer</artifactId>
         <version>${project.version}</version>
       </dependency>

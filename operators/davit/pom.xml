@@ -238,6 +238,13 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-console</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
 
     <!-- Only for the build order: these jars and those of their dependencies are embedded for davit new. -->
     <dependency>
@@ -295,6 +302,19 @@
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-standalone-spring-boot-starter</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-console-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -495,6 +515,11 @@
                 <artifactItem>
                   <groupId>io.davit</groupId>
                   <artifactId>davit-standalone-spring-boot-starter</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.davit</groupId>
+                  <artifactId>davit-console-spring-boot-starter</artifactId>
                   <version>${project.version}</version>
                 </artifactItem>
                 <artifactItem>

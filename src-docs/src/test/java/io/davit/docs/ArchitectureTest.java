@@ -98,6 +98,7 @@ class ArchitectureTest {
             .resideOutsideOfPackages(clientModulePackagesAnd(
                     Module.APISERVER,
                     Module.STARTER,
+                    Module.CONSOLE_STARTER,
                     Module.STANDALONE,
                     Module.TEST,
                     Module.DEVELOPMENT,

@@ -31,6 +31,7 @@ enum Module {
     APISERVER("io.davit.apiserver", REGISTRY, PKI, STORAGE_ENCRYPTION),
     CONSOLE("io.davit.console", APISERVER),
     STARTER("io.davit.starter", APISERVER, STORAGE_ETCD, STORAGE_POSTGRESQL, STORAGE_EMBEDDED),
+    CONSOLE_STARTER("io.davit.console.starter", CONSOLE, STARTER),
     ANNOTATIONS("io.davit.operator"),
     GENERATOR("io.davit.generator", ANNOTATIONS, KINDS),
     MAVEN_PLUGIN("io.davit.maven", MODEL),

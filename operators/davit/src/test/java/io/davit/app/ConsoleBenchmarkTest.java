@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.admin.client.ClientConfig;
 import io.davit.admin.client.RawApiClient;
+import io.davit.console.Browser;
 import io.davit.console.Console;
 import io.davit.model.json.Json;
 import java.io.IOException;

@@ -1,26 +1,21 @@
 package io.davit.app;
 
-import static io.davit.app.Browser.CONTROL;
-import static io.davit.app.Browser.ENTER;
-import static io.davit.app.Browser.ESCAPE;
+import static io.davit.console.Browser.CONTROL;
+import static io.davit.console.Browser.ENTER;
+import static io.davit.console.Browser.ESCAPE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.davit.admin.client.ClientConfig;
-import io.davit.admin.client.RawApiClient;
 import io.davit.app.cli.OperatorClient;
 import io.davit.app.console.ConsoleExplanations;
 import io.davit.console.LocalConsole;
-import io.davit.model.json.Json;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLEncoder;
@@ -29,47 +24,20 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Everyday tasks in the console of a real {@code davit up}, in Chromium. Pictures of them are left in {@code target/screenshots}. */
-@Tag("e2e")
-@SuppressWarnings("NullAway.Init")
-class ConsoleInBrowserTest {
+class ConsoleInBrowserTest extends ConsoleBrowserTestBase {
 
     private static final String XSS_PAYLOAD = "<img src=x onerror=\"document.title='hacked'\"><b>bold</b>";
     private static final String TERMINAL_ROW_COUNT_EXPRESSION =
             "document.querySelector('.xterm-accessibility-tree').children.length";
 
-    private static UpProcess serverProcess;
-    private static Browser browser;
-    private static Path kubeconfig;
-    private static OperatorClient operatorClient;
-    private static KubernetesClient kubernetesClient;
-
     @BeforeAll
-    static void start(@TempDir Path data) throws IOException {
-        serverProcess = UpProcess.start(
-                List.of("-Xmx500m", "-XX:+UseSerialGC"),
-                data,
-                List.of("--in-memory", "--keep-history=1h", "--load-balancer-range=none"));
-        browser = new Browser();
-        serverProcess.awaitReady();
-        kubeconfig = data.resolve("kubeconfig");
-        operatorClient = new OperatorClient(ClientConfig.read(kubeconfig));
-        kubernetesClient = operatorClient.kubernetesClient();
-        apply("{apiVersion: v1, kind: Namespace, metadata: {name: shop}}");
-        kubernetesClient
-                .serviceAccounts()
-                .inNamespace("shop")
-                .withName("default")
-                .waitUntilCondition(account -> account != null, 2, TimeUnit.MINUTES);
+    static void openShop() {
         kubernetesClient
                 .load(ConsoleInBrowserTest.class.getResourceAsStream("/console/shop.yaml"))
                 .inNamespace("shop")
@@ -77,38 +45,9 @@ class ConsoleInBrowserTest {
                 .serverSideApply();
     }
 
-    @AfterAll
-    static void stop() {
-        try (Browser _ = browser;
-                OperatorClient _ = operatorClient) {
-            serverProcess.kill();
-        }
-    }
-
-    @BeforeEach
-    void signIn() {
-        browser.resize(1360, 850, 1);
-        if (!browser.executeScript(
-                        "return location.href.startsWith(arguments[0]) && !!document.querySelector('.frame')",
-                        serverProcess.consoleUrl())
-                .asBoolean()) {
-            browser.open(serverProcess.consoleUrl());
-            browser.awaitText("h1", "");
-            if (browser.innerText("h1").startsWith("Sign in")) {
-                submitSignInCode(requestSignInCode(kubeconfig));
-            }
-        }
-        browser.press(ESCAPE);
-    }
-
-    @AfterEach
-    void assertNoPageErrors() {
-        assertThat(browser.drainConsoleErrors()).isEmpty();
-    }
-
     @Test
     void findsAFailingPodAndItsReason() {
-        navigateTo("overview?ns=shop");
+        browser.navigateTo("overview?ns=shop");
         browser.awaitText(".simple tr", "greedy");
         browser.awaitText(".chart", "Memory");
         browser.awaitText(".chart", "allocatable");
@@ -125,14 +64,14 @@ class ConsoleInBrowserTest {
     void listsOnlyThePodsThatAWorkloadOwns() {
         apply(deployment("blog", 2, "blog:1"));
         apply(deployment("blog", 1, "blog:2").replace("name: blog", "name: blog-canary"));
-        navigateTo("object/deployments.apps/shop/blog-canary");
+        browser.navigateTo("object/deployments.apps/shop/blog-canary");
         browser.awaitText("[aria-label=Pods] tr", "Running");
 
-        navigateTo("object/deployments.apps/shop/blog");
+        browser.navigateTo("object/deployments.apps/shop/blog");
 
         browser.awaitExpression("document.querySelectorAll('[aria-label=Pods] tbody tr').length === 2");
         assertThat(browser.innerText("main")).doesNotContain("canary");
-        navigateTo("object/deployments.apps/shop/web");
+        browser.navigateTo("object/deployments.apps/shop/web");
         browser.awaitText(".chart", "request");
         browser.checkAccessibility("workload");
     }
@@ -146,7 +85,7 @@ class ConsoleInBrowserTest {
                         rules: [{host: empty.example}, {host: shop.example, http: {paths: [
                           {path: /cart, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]}}
                 """);
-        navigateTo("object/ingresses.networking.k8s.io/shop/front");
+        browser.navigateTo("object/ingresses.networking.k8s.io/shop/front");
         browser.awaitText(".simple tr", "/cart");
         browser.awaitText(".simple tr", "Bucket pages");
         browser.awaitText(".facts a", "Secret front");
@@ -158,7 +97,7 @@ class ConsoleInBrowserTest {
     @Test
     void scalesADeploymentByKeyboard() {
         apply(deployment("cart", 1, "cart:1"));
-        navigateTo("overview");
+        browser.navigateTo("overview");
         browser.press(":");
         browser.awaitText("dialog input", "");
         browser.press("deploy shop");
@@ -182,9 +121,9 @@ class ConsoleInBrowserTest {
     @Test
     void handlesAnUpdateConflictInTheYamlEditor() {
         apply(configMap("theme", "{color: blue, size: small}"));
-        navigateTo("object/configmaps/shop/theme/yaml");
+        browser.navigateTo("object/configmaps/shop/theme/yaml");
         browser.awaitText(".margin", "setup");
-        replaceInEditor("blue", "green");
+        browser.replaceInEditor("blue", "green");
         kubernetesClient
                 .configMaps()
                 .inNamespace("shop")
@@ -205,15 +144,15 @@ class ConsoleInBrowserTest {
     @Test
     void autocompletesFieldsAndShowsDryRunErrors() {
         apply(deployment("search", 1, "search:1"));
-        navigateTo("object/deployments.apps/shop/search/yaml");
+        browser.navigateTo("object/deployments.apps/shop/search/yaml");
         browser.awaitText("#field-help", "APIVersion defines");
-        replaceInEditor("spec:", "spec:" + ENTER + "minR");
+        browser.replaceInEditor("spec:", "spec:" + ENTER + "minR");
         browser.awaitText("[role=option]", "minReadySeconds");
         browser.checkAccessibility("completion");
         browser.press(ENTER + "-1" + CONTROL + "s");
         browser.awaitText("dialog .problem", "spec.minReadySeconds: Invalid value: -1");
         browser.click("dialog button", "Cancel");
-        replaceInEditor("minReadySeconds: -1", "minReadySeconds: 1");
+        browser.replaceInEditor("minReadySeconds: -1", "minReadySeconds: 1");
         browser.click("button", "Review changes");
         browser.click("dialog button", "Save");
         browser.awaitAbsent("dialog");
@@ -245,14 +184,14 @@ class ConsoleInBrowserTest {
     @Test
     void editsPreserveUntouchedFields() {
         JsonNode found = browser.executeScript("""
-                return Promise.all([import('./model/changes.js'), import('./model/yaml.js')]).then(([c, y]) => {
+                return Promise.all([import('./model/changes.js'), import('./model/yaml.js'), import('./model/merge.js')]).then(([c, y, m]) => {
                   const odd = JSON.parse('{"metadata": {}, "data": {"__proto__": "no", "constructor": "010", "at": "2026-01-01T00:00:00Z"}}');
                   const pod = (...containers) => ({ metadata: {}, spec: { containers } });
-                  const mine = c.changesBetween(pod({ name: 'a', image: '1' }), pod({ name: 'a', image: '2' }));
+                  const [base, mine] = ['1', '2'].map(image => pod({ name: 'a', image }));
                   return [
                     c.mergePatch(odd, y.fromYaml(y.toYaml(odd))),
                     c.mergePatch(odd, { metadata: {}, data: { at: odd.data.at } }).data,
-                    c.withChanges(pod({ name: 'new' }, { name: 'a', image: '1', tty: true }), mine).spec.containers,
+                    m.merge(base, mine, pod({ name: 'new' }, { name: 'a', image: '1', tty: true })).merged.spec.containers,
                     y.fromYaml('metadata: {}\\nmodes: [0644, 420, 0]').modes,
                   ].map(each => JSON.stringify(each));
                 });
@@ -270,7 +209,7 @@ class ConsoleInBrowserTest {
     void revertsToAnEarlierRevision() {
         long before = apply(configMap("prices", "{tea: cheap}"));
         apply(configMap("prices", "{tea: dear, cake: free}"));
-        navigateTo("object/configmaps/shop/prices");
+        browser.navigateTo("object/configmaps/shop/prices");
         browser.awaitText(".facts", "dear");
         browser.awaitExpression("document.querySelector('.timebar input')?.max > this[0]", before);
         browser.executeScript("""
@@ -310,7 +249,7 @@ class ConsoleInBrowserTest {
         long seconds = (then - Instant.parse(job.getStatus().getStartTime()).toEpochMilli()) / 1000;
         browser.awaitExpression("Date.now() > this[0] + 1000", then);
 
-        navigateTo("list/jobs.batch?ns=shop&q=endless&at=" + revision);
+        browser.navigateTo("list/jobs.batch?ns=shop&q=endless&at=" + revision);
         browser.awaitText(".table tr", "endlessRunning0/1" + seconds + "s");
         browser.checkAccessibility("past-jobs");
     }
@@ -318,7 +257,7 @@ class ConsoleInBrowserTest {
     @Test
     void followsARollout() {
         apply(deployment("api", 2, "api:1"));
-        navigateTo("object/deployments.apps/shop/api");
+        browser.navigateTo("object/deployments.apps/shop/api");
         browser.awaitText(".verdict", "The rollout is complete");
         apply(deployment("api", 2, "api:2")
                 .replace("labels:", "annotations: {simulated.davit.io/start-after: 1h}, labels:"));
@@ -343,7 +282,7 @@ class ConsoleInBrowserTest {
                     .withName("coupons")
                     .delete();
         }
-        navigateTo("timeline?ns=shop&people=true");
+        browser.navigateTo("timeline?ns=shop&people=true");
         browser.awaitText(".timeline li", "Deleted ConfigMap shop/coupons by jane");
         browser.checkAccessibility("timeline");
         browser.click(".timeline li:has(.badge.bad) a", "coupons");
@@ -362,7 +301,7 @@ class ConsoleInBrowserTest {
         apply(configMap("hours", "{open: ten}"));
         long to = apply(secret.formatted("bmV3"));
         apply(configMap("hours", "{open: eleven}"));
-        navigateTo("compare?ns=shop&people=true&from=" + from + "&at=" + to);
+        browser.navigateTo("compare?ns=shop&people=true&from=" + from + "&at=" + to);
         browser.awaitText(".stack li", "ConfigMap shop/hours by kubernetes-admin");
         browser.awaitText("del", "nine");
         browser.awaitText("ins", "ten");
@@ -373,7 +312,7 @@ class ConsoleInBrowserTest {
 
     @Test
     void readsLogsAndUsesAShell() {
-        navigateTo("object/pods/shop/talker");
+        browser.navigateTo("object/pods/shop/talker");
         browser.awaitText(".badge", "Running");
         browser.press("l");
         browser.awaitText(".output", "<b>ready</b> <script>");
@@ -404,7 +343,7 @@ class ConsoleInBrowserTest {
                 {apiVersion: batch/v1, kind: Job, metadata: {name: unrelated, namespace: shop},
                  spec: {suspend: true, template: {spec: {restartPolicy: Never, containers: [{name: app, image: app}]}}}}
                 """);
-        navigateTo("object/cronjobs.batch/shop/report");
+        browser.navigateTo("object/cronjobs.batch/shop/report");
         browser.awaitText(".facts", "0 3 29 2 *");
         browser.awaitText(".quiet", "There are no Jobs");
         clickAction("Trigger");
@@ -424,7 +363,7 @@ class ConsoleInBrowserTest {
     void revealsTheValueOfASecretOnRequest() {
         apply("{apiVersion: v1, kind: Secret, metadata: {name: keys, namespace: shop},"
                 + " stringData: {password: sésame, user: alibaba}, data: {seed: /w==}}");
-        navigateTo("object/secrets/shop/keys");
+        browser.navigateTo("object/secrets/shop/keys");
         browser.awaitText(".simple tr", "password7 bytes");
         assertThat(browser.innerText("main")).doesNotContain("sésame");
         browser.click("[aria-label='Reveal password']", "");
@@ -447,7 +386,7 @@ class ConsoleInBrowserTest {
                    env: [{name: MODE, value: fast}, {name: PIN, valueFrom: {secretKeyRef: {name: till, key: pin}}},
                          {name: NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]}]}}
                 """);
-        navigateTo("object/pods/shop/till");
+        browser.navigateTo("object/pods/shop/till");
         browser.awaitText(".badge", "Running");
         browser.awaitText(
                 ".facts",
@@ -482,7 +421,7 @@ class ConsoleInBrowserTest {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": {\"phase\": \"Running\"}}");
         apply("{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: guarded, namespace: shop},"
                 + " spec: {minAvailable: 1, selector: {matchLabels: {app: guarded}}}}");
-        navigateTo("object/nodes/-/spare");
+        browser.navigateTo("object/nodes/-/spare");
         clickAction("Cordon");
         browser.awaitText(".badge", "Cordoned");
         clickAction("Uncordon");
@@ -516,7 +455,7 @@ class ConsoleInBrowserTest {
     void deletesObjectFoundByGlobalSearch() {
         apply(
                 "{apiVersion: v1, kind: ServiceAccount, metadata: {name: old, namespace: shop, labels: {team: retired}}}");
-        navigateTo("overview");
+        browser.navigateTo("overview");
         browser.click(".goto", "");
         browser.awaitText("dialog input", "");
         browser.press("retired" + ENTER);
@@ -532,17 +471,17 @@ class ConsoleInBrowserTest {
 
     @Test
     void explainsSchedulingConnectionsAutoscalersAndPolicies() {
-        navigateTo("object/pods/shop/huge");
+        browser.navigateTo("object/pods/shop/huge");
         browser.awaitText("pre", "NodeResourcesFit Insufficient cpu (requested 900, free ");
         browser.checkAccessibility("unschedulable");
-        navigateTo("connection?ns=shop&from=talker&to=web:80");
+        browser.navigateTo("connection?ns=shop&from=talker&to=web:80");
         browser.awaitText(".verdict", "NetworkPolicy shop/closed isolates the pod");
         browser.checkAccessibility("connection");
-        navigateTo("object/horizontalpodautoscalers.autoscaling/shop/web");
+        browser.navigateTo("object/horizontalpodautoscalers.autoscaling/shop/web");
         browser.awaitText(".verdict", "shop/web scales Deployment web");
         browser.awaitText(".chart", "Desired replicas");
         browser.checkAccessibility("autoscaler");
-        navigateTo("policies?ns=shop");
+        browser.navigateTo("policies?ns=shop");
         browser.awaitText(".simple tr", "Service webshopteamsa Service needs the label team");
         browser.awaitText(".simple tr", "image-tags");
         browser.checkAccessibility("policies");
@@ -560,7 +499,7 @@ class ConsoleInBrowserTest {
                 + " spec: {schedule: '0 3 1 1 *', source: shop}}");
         apply("{apiVersion: davit.io/v1, kind: BackupRun, metadata: {name: first, namespace: shop},"
                 + " spec: {backupRef: {name: nightly}}}");
-        navigateTo("list/backups.davit.io?ns=shop");
+        browser.navigateTo("list/backups.davit.io?ns=shop");
         browser.awaitText(".table th", "Last Verified");
         browser.click(".table a", "nightly");
         browser.click("button", "Record reconciles");
@@ -595,12 +534,12 @@ class ConsoleInBrowserTest {
                         .build())
                 .create();
         for (String tab : List.of("summary", "tree", "yaml", "history")) {
-            navigateTo("object/configmaps/shop/markup/" + tab);
+            browser.navigateTo("object/configmaps/shop/markup/" + tab);
             browser.awaitText(".tabs [aria-current]", "");
             browser.awaitText("main", XSS_PAYLOAD);
             browser.awaitAbsent("main img");
         }
-        navigateTo("list/roles.rbac.authorization.k8s.io?ns=shop");
+        browser.navigateTo("list/roles.rbac.authorization.k8s.io?ns=shop");
         browser.click(".table a", role);
         browser.awaitText("h1", role);
         browser.click(".tabs a", "Tree");
@@ -612,7 +551,7 @@ class ConsoleInBrowserTest {
     @Test
     void ignoresDeleteShortcutForInvalidObjectName() {
         for (String name : List.of("", "..")) {
-            navigateTo("object/configmaps/shop/" + name);
+            browser.navigateTo("object/configmaps/shop/" + name);
             browser.awaitText(".problem", "“" + name + "” is not a name");
             browser.press(CONTROL + "d");
             browser.awaitAbsent("dialog");
@@ -621,7 +560,7 @@ class ConsoleInBrowserTest {
 
     @Test
     void isReadableInDarkModeOnAPhoneAndZoomed() {
-        navigateTo("list/pods?ns=shop");
+        browser.navigateTo("list/pods?ns=shop");
         browser.awaitText(".table tr", "talker");
         browser.awaitText(".heading a", "Create");
         browser.checkAccessibility("pods");
@@ -630,7 +569,7 @@ class ConsoleInBrowserTest {
         browser.resize(680, 425, 2);
         browser.checkAccessibility("zoomed");
         browser.resize(360, 740, 2);
-        navigateTo("object/deployments.apps/shop/web");
+        browser.navigateTo("object/deployments.apps/shop/web");
         browser.awaitText(".simple tr", "Running");
         browser.checkAccessibility("phone");
         browser.click("[aria-label='Switch between light and dark']", "");
@@ -652,10 +591,10 @@ class ConsoleInBrowserTest {
                 {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: scaler, namespace: shop},
                  roleRef: {kind: Role, name: scaler}, subjects: [{kind: User, name: vera}]}
                 """);
-        navigateTo("overview");
+        browser.navigateTo("overview");
         signOut();
         browser.checkAccessibility("sign-in");
-        submitSignInCode(requestSignInCode(createUser(directory, "vera", "view")));
+        browser.submitSignInCode(requestSignInCode(createUser(directory, "vera", "view")));
         try {
             browser.awaitText(".topbar", "vera");
             browser.awaitText(".heading .note", "shop");
@@ -663,9 +602,9 @@ class ConsoleInBrowserTest {
             browser.awaitText(".chart", "Memory");
             assertThat(browser.innerText("main")).doesNotContain("cannot", "forbidden");
             browser.checkAccessibility("overview-of-one-namespace");
-            navigateTo("list/secrets?ns=shop");
+            browser.navigateTo("list/secrets?ns=shop");
             browser.awaitText(".problem", "User \"vera\" cannot list resource \"secrets\"");
-            navigateTo("object/pods/shop/greedy");
+            browser.navigateTo("object/pods/shop/greedy");
             browser.awaitText(".verdict", "shop/greedy");
             browser.awaitText(".tabs a", "Logs");
             assertThat(browser.innerText(".tabs")).doesNotContain("Shell");
@@ -676,10 +615,10 @@ class ConsoleInBrowserTest {
             assertThat(browser.innerText(".heading .tools")).isEmpty();
             browser.press("s");
             browser.awaitText("main", "You do not have permission to open a shell");
-            navigateTo("list/deployments.apps?ns=shop");
+            browser.navigateTo("list/deployments.apps?ns=shop");
             browser.awaitText(".table a", "web");
             assertThat(browser.innerText(".heading .tools")).doesNotContain("Create");
-            navigateTo("object/deployments.apps/shop/web/yaml");
+            browser.navigateTo("object/deployments.apps/shop/web/yaml");
             browser.awaitText(".heading button", "Scale");
             assertThat(browser.innerText(".heading .tools")).isEqualTo("Scale");
             browser.awaitText(".bar", "You do not have permission to edit");
@@ -692,7 +631,7 @@ class ConsoleInBrowserTest {
 
     @Test
     void hidesCredentialsFromScriptsAndOtherSites() throws IOException {
-        navigateTo("overview");
+        browser.navigateTo("overview");
         assertThat(browser.executeScript("return document.cookie").asString()).isEmpty();
         assertThat(browser.executeScript("return Object.keys(localStorage).filter(key => key !== 'theme')"))
                 .isEmpty();
@@ -734,34 +673,24 @@ class ConsoleInBrowserTest {
                 (topic, query, _) -> explanations.handle(topic, query),
                 _ -> {})) {
             browser.open(local.url().toString());
-            submitSignInCode(local.createSignInCode());
-            navigateTo("list/configmaps?ns=shop");
+            browser.submitSignInCode(local.createSignInCode());
+            browser.navigateTo("list/configmaps?ns=shop");
             browser.awaitText(".table tr", "kube-root-ca.crt");
             apply(configMap("late", "{a: b}"));
             browser.click(".table a", "late");
             browser.click(".tabs a", "YAML");
-            replaceInEditor("a: b", "a: c");
+            browser.replaceInEditor("a: b", "a: c");
             browser.press(CONTROL + "s");
             browser.click("dialog button", "Save");
             browser.awaitAbsent("dialog");
             assertThat(configMapData("late")).isEqualTo(Map.of("a", "c"));
-            navigateTo("object/pods/shop/talker");
+            browser.navigateTo("object/pods/shop/talker");
             browser.awaitText(".verdict", "shop/talker");
             browser.awaitText(".badge", "Running");
             openShell();
             assertThat(browser.innerText("body")).doesNotContain("Timeline", "History", "Live");
             browser.open("about:blank");
         }
-    }
-
-    private static void navigateTo(String address) {
-        browser.executeScript("""
-                const target = '#/' + arguments[0];
-                if (location.hash === target) return;
-                location.hash = target;
-                return new Promise(resolve => addEventListener('hashchange', () => setTimeout(resolve), { once: true }));
-                """, address);
-        browser.awaitText("main h1", "");
     }
 
     /** The terminal draws on a canvas. Its text is in the document only for screen readers. */
@@ -777,99 +706,5 @@ class ConsoleInBrowserTest {
     private static void awaitTerminalSize() {
         browser.awaitExpression("[...document.querySelectorAll('.xterm-accessibility-tree > *')]"
                 + ".some(row => row.textContent.startsWith(" + TERMINAL_ROW_COUNT_EXPRESSION + " + ' '))");
-    }
-
-    private static void clickAction(String action) {
-        browser.click(".heading button", action);
-        browser.click("dialog button", action);
-        browser.awaitAbsent("dialog");
-    }
-
-    private static void submitSignInCode(String code) {
-        browser.click("[name=code]", "");
-        browser.press(code + ENTER);
-        browser.awaitText(".sidebar a", "Pods");
-    }
-
-    private static void signOut() {
-        browser.click("button.user", "");
-        browser.click("dialog button", "Sign out");
-        browser.awaitText("h1", "Sign in");
-    }
-
-    /** Selects a text as with the mouse, and types over it. */
-    private static void replaceInEditor(String old, String typed) {
-        browser.awaitExpression("document.querySelector('textarea')?.value.includes(this[0])", old);
-        browser.executeScript("""
-                const area = document.querySelector('textarea');
-                const start = area.value.indexOf(arguments[0]);
-                area.focus();
-                area.setSelectionRange(start, start + arguments[0].length);
-                """, old);
-        browser.press(typed);
-    }
-
-    private static String requestSignInCode(Path userKubeconfig) {
-        return runDavit("console", "code", "--kubeconfig=" + userKubeconfig).strip();
-    }
-
-    private static Path createUser(Path directory, String name, String role) {
-        Path file = directory.resolve(name);
-        runDavit(
-                "kubeconfig",
-                "--data=" + kubeconfig.getParent(),
-                "--user=" + name,
-                "--role=" + role,
-                "--namespace=shop",
-                "--out=" + file);
-        return file;
-    }
-
-    private static String runDavit(String... arguments) {
-        StringWriter output = new StringWriter();
-        PrintWriter out = new PrintWriter(output);
-        assertThat(Davit.commandLine(arguments).setOut(out).setErr(out).execute(arguments))
-                .as(output::toString)
-                .isZero();
-        return output.toString();
-    }
-
-    /** Returns the object's revision. */
-    private static long apply(String yaml) {
-        return Long.parseLong(kubernetesClient
-                .resource("---\n" + yaml)
-                .fieldManager("setup")
-                .forceConflicts()
-                .serverSideApply()
-                .getMetadata()
-                .getResourceVersion());
-    }
-
-    private static JsonNode get(String path) {
-        try (RawApiClient api = new RawApiClient(ClientConfig.read(kubeconfig))) {
-            return api.get(path).body();
-        }
-    }
-
-    private static Map<String, String> configMapData(String configMap) {
-        return kubernetesClient
-                .configMaps()
-                .inNamespace("shop")
-                .withName(configMap)
-                .get()
-                .getData();
-    }
-
-    private static String configMap(String name, String data) {
-        return "{apiVersion: v1, kind: ConfigMap, metadata: {name: %s, namespace: shop}, data: %s}"
-                .formatted(name, data);
-    }
-
-    private static String deployment(String name, int replicas, String image) {
-        return """
-                {apiVersion: apps/v1, kind: Deployment, metadata: {name: %1$s, namespace: shop},
-                 spec: {replicas: %2$d, selector: {matchLabels: {app: %1$s}},
-                        template: {metadata: {labels: {app: %1$s}}, spec: {containers: [{name: app, image: %3$s}]}}}}
-                """.formatted(name, replicas, Json.quote(image));
     }
 }

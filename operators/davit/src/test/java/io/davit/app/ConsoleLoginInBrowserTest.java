@@ -1,10 +1,11 @@
 package io.davit.app;
 
-import static io.davit.app.Browser.ENTER;
+import static io.davit.console.Browser.ENTER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.await.Await;
+import io.davit.console.Browser;
 import io.davit.pki.Pem;
 import io.fabric8.kubernetes.api.model.authentication.TokenReview;
 import io.fabric8.kubernetes.api.model.authentication.TokenReviewBuilder;

@@ -41,10 +41,12 @@ final class UpProcess {
                 System.getProperty("java.class.path"),
                 Davit.class.getName(),
                 "up",
-                "--port=0",
                 "--data=" + data));
         command.addAll(2, jvmFlags);
         command.addAll(flags);
+        if (flags.stream().noneMatch(flag -> flag.startsWith("--port="))) {
+            command.add("--port=0");
+        }
         String program = System.getProperty("davit.etcd");
         if (program != null) {
             command.add("--etcd-program=" + program);

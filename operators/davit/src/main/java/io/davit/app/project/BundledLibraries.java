@@ -50,6 +50,7 @@ final class BundledLibraries {
     private static final List<String> ROOT_ARTIFACT_IDS = List.of(
             "davit-operator-spring-boot-starter",
             "davit-standalone-spring-boot-starter",
+            "davit-console-spring-boot-starter",
             "davit-storage-postgresql",
             "davit-webhook",
             "davit-crds",

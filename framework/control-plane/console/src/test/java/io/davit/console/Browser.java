@@ -1,4 +1,4 @@
-package io.davit.app;
+package io.davit.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,11 +31,11 @@ import tools.jackson.databind.JsonNode;
  *
  * @see <a href="https://www.w3.org/TR/webdriver2/">WebDriver</a>
  */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
 
-    static final String ENTER = "\uE007";
-    static final String CONTROL = "\uE009";
-    static final String ESCAPE = "\uE00C";
+    public static final String ENTER = "\uE007";
+    public static final String CONTROL = "\uE009";
+    public static final String ESCAPE = "\uE00C";
 
     private static final String WEB_ELEMENT_KEY = "element-6066-11e4-a52e-4f735466cecf";
     private static final Pattern DRIVER_STARTED_PATTERN = Pattern.compile("started successfully on port (\\d+)");
@@ -60,7 +60,7 @@ final class Browser implements AutoCloseable {
     private final Process driver;
     private final String sessionUrl;
 
-    Browser() throws IOException {
+    public Browser() throws IOException {
         driver = new ProcessBuilder("chromedriver", "--port=0")
                 .redirectErrorStream(true)
                 .start();
@@ -88,17 +88,17 @@ final class Browser implements AutoCloseable {
         return Map.of("capabilities", Map.of("alwaysMatch", desired));
     }
 
-    void open(String url) {
+    public void open(String url) {
         post("/url", Map.of("url", url));
     }
 
     /** The result of the body of a function, which may be a promise. */
-    JsonNode executeScript(String script, Object... arguments) {
+    public JsonNode executeScript(String script, Object... arguments) {
         return post("/execute/sync", Map.of("script", script, "args", List.of(arguments)));
     }
 
     /** The value of an expression, as soon as it is truthy. */
-    JsonNode awaitExpression(String expression, Object... arguments) {
+    public JsonNode awaitExpression(String expression, Object... arguments) {
         JsonNode found = executeScript("""
                 const end = Date.now() + %d;
                 return new Promise(function look(resolve) {
@@ -116,7 +116,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Waits for a visible element that a selector matches and whose text has these words, and returns its id. */
-    String awaitText(String selector, String expectedText) {
+    public String awaitText(String selector, String expectedText) {
         return awaitExpression(
                         "[...document.querySelectorAll(this[0])].find(each => each.checkVisibility() && !each.disabled"
                                 + " && each.textContent.replace(/\\s+/g, ' ').includes(this[1]))",
@@ -126,17 +126,17 @@ final class Browser implements AutoCloseable {
                 .asString();
     }
 
-    void awaitAbsent(String selector) {
+    public void awaitAbsent(String selector) {
         awaitExpression("!document.querySelector(this[0])", selector);
     }
 
-    String innerText(String selector) {
+    public String innerText(String selector) {
         return executeScript("return document.querySelector(arguments[0]).innerText", selector)
                 .asString();
     }
 
     /** A live page may replace or move an element between finding and clicking it. */
-    void click(String selector, String expectedText) {
+    public void click(String selector, String expectedText) {
         for (int tried = 1; ; tried++) {
             try {
                 post("/element/" + awaitText(selector, expectedText) + "/click", Map.of());
@@ -150,7 +150,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Presses keys, wherever the focus is. {@link #CONTROL} is held for the key after it. */
-    void press(String keys) {
+    public void press(String keys) {
         List<Object> actions = new ArrayList<>();
         boolean held = false;
         for (String key : keys.split("")) {
@@ -166,19 +166,58 @@ final class Browser implements AutoCloseable {
         post("/actions", Map.of("actions", List.of(Map.of("type", "key", "id", "keys", "actions", actions))));
     }
 
+    /** Opens a view of the console, such as {@code list/pods?ns=shop}. */
+    public void navigateTo(String address) {
+        executeScript("""
+                const target = '#/' + arguments[0];
+                if (location.hash === target) return;
+                location.hash = target;
+                return new Promise(resolve => addEventListener('hashchange', () => setTimeout(resolve), { once: true }));
+                """, address);
+        awaitText("main h1", "");
+    }
+
+    public void submitSignInCode(String code) {
+        click("[name=code]", "");
+        press(code + ENTER);
+        awaitText(".sidebar a", "ConfigMaps");
+    }
+
+    /** Selects a text as with the mouse, and types over it. */
+    public void replaceInEditor(String old, String typed) {
+        selectInEditor(old);
+        press(typed);
+    }
+
+    /** Unlike typing, pasting neither indents nor completes. */
+    public void pasteInEditor(String old, String pasted) {
+        selectInEditor(old);
+        executeScript("document.execCommand('insertText', false, arguments[0])", pasted);
+    }
+
+    private void selectInEditor(String text) {
+        awaitExpression("document.querySelector('textarea')?.value.includes(this[0])", text);
+        executeScript("""
+                const area = document.querySelector('textarea');
+                const start = area.value.indexOf(arguments[0]);
+                area.focus();
+                area.setSelectionRange(start, start + arguments[0].length);
+                """, text);
+    }
+
     /** @param zoom device pixels for each of the page's */
-    void resize(int width, int height, int zoom) {
+    public void resize(int width, int height, int zoom) {
         sendDevToolsCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", zoom, "mobile", false));
     }
 
-    JsonNode sendDevToolsCommand(String command, Map<String, ?> parameters) {
+    public JsonNode sendDevToolsCommand(String command, Map<String, ?> parameters) {
         return post("/goog/cdp/execute", Map.of("cmd", command, "params", parameters));
     }
 
     /** Saves a picture in {@code target/screenshots}, and has axe check the page. */
-    void checkAccessibility(String name) {
+    public void checkAccessibility(String name) {
         saveScreenshot(name);
         if (!executeScript("return 'axe' in window").asBoolean()) {
             executeScript(axeScript());
@@ -195,7 +234,7 @@ final class Browser implements AutoCloseable {
                 .isTrue();
     }
 
-    void saveScreenshot(String name) {
+    public void saveScreenshot(String name) {
         try {
             Files.write(
                     Files.createDirectories(SCREENSHOT_DIRECTORY).resolve(name + ".png"),
@@ -207,14 +246,14 @@ final class Browser implements AutoCloseable {
     }
 
     /** Exceptions and violations of the content policy since the last call. Refused requests are not among them. */
-    List<String> drainConsoleErrors() {
+    public List<String> drainConsoleErrors() {
         return post("/se/log", Map.of("type", "browser")).values().stream()
                 .filter(entry -> !entry.path("source").asString("").equals("network"))
                 .map(entry -> entry.path("message").asString())
                 .toList();
     }
 
-    Stream<ProcessHandle> processes() {
+    public Stream<ProcessHandle> processes() {
         return driver.descendants();
     }
 
