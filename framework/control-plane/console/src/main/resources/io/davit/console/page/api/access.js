@@ -7,7 +7,10 @@ const CACHED_FOR = 30_000;
 
 const reviews = new Map();
 
-/** Returns the attributes of a request. `target` is `{namespace, name, subresource}`. */
+/**
+ * Returns the attributes of a request. `target` is `{namespace, name, subresource}`.
+ * @type {(verb: string, kind: any, target?: {namespace?: string, name?: string, subresource?: string}) => object}
+ */
 export const permission = (verb, kind, { namespace, name, subresource } = {}) =>
   ({ verb, group: kind.group, resource: kind.plural, subresource, namespace: kind.namespaced ? namespace : undefined, name });
 

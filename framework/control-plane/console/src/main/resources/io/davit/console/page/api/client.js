@@ -67,7 +67,10 @@ export function unlessMissing(error) {
   if (error.code !== 404) throw error;
 }
 
-/** Yields the pages of a list. The first page is small, so that it renders quickly. */
+/**
+ * Yields the pages of a list. The first page is small, so that it renders quickly.
+ * @param {string} path @param {{query?: object, at?: number, accept?: string, signal?: AbortSignal}} options
+ */
 export async function* pages(path, { query, at, accept, signal }) {
   let page = await json(path, { query: { ...query, ...exactly(at), limit: 200 }, accept, signal });
   yield page;

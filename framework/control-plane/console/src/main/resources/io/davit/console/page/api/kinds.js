@@ -8,7 +8,9 @@ const AGGREGATED = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDisco
 const LEGACY_EVERY = 30_000;
 let notBefore = 0;
 
-/** Each kind in its preferred version, with an `id` such as `deployments.apps`. */
+/** @typedef {{id: string, base: string, group: string, plural: string, kind: string, namespaced: boolean}} Kind */
+
+/** Each kind in its preferred version, with an `id` such as `deployments.apps`. @type {{get(): Kind[], set(all: Kind[]): void, use(): Kind[]}} */
 export const kinds = shared([]);
 
 function describe(group, version, { plural, kind, namespaced, verbs = [], shortNames = [], subresources }) {

@@ -9,7 +9,7 @@ import { readObject } from './live.js';
 
 /** Resolves to `{object}`, without one if it is gone or terminating, or to `{isHidden}` if the user cannot read it. @type {(kind: any, namespace: string, name: string) => Promise<any>} */
 async function lookUp(kind, namespace, name) {
-  if (kind && !await isAllowed(permission('get', kind, /** @type {any} */ ({ namespace, name })))) return { isHidden: true };
+  if (kind && !await isAllowed(permission('get', kind, { namespace, name }))) return { isHidden: true };
   const object = kind && await readObject(kind, namespace, name);
   return { object: object?.metadata.deletionTimestamp ? undefined : object };
 }

@@ -57,7 +57,7 @@ export function isShort(cell) {
   return Number(have) < Number(want);
 }
 
-/** The conditions whose meaning is known, with their tones when true and when false. */
+/** The conditions whose meaning is known, with their tones when true and when false. @type {[RegExp, string, string][]} */
 const CONDITION_TONES = [
   [/^(Ready|Available|Healthy|Synced|Accepted|Programmed|ResolvedRefs|Established|NamesAccepted|AbleToScale|ScalingActive)$/, 'good', 'bad'],
   [/^(PodScheduled|PodReadyToStartContainers|Initialized|ContainersReady)$/, 'good', 'bad'],

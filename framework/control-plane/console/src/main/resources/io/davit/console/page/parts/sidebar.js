@@ -3,8 +3,11 @@ import { html } from '../ui.js';
 import { isCustom, kindById, kinds, titleOf } from '../api/kinds.js';
 import { hasExplanations } from '../api/session.js';
 import { hasHistory } from '../api/time.js';
+import { field } from '../model/changes.js';
 import { link } from '../route.js';
 import { t } from '../texts.js';
+
+/** @typedef {import('../api/kinds.js').Kind} Kind */
 
 const EVERYDAY = {
   workloads: ['pods', 'deployments.apps', 'statefulsets.apps', 'daemonsets.apps', 'jobs.batch', 'cronjobs.batch', 'horizontalpodautoscalers.autoscaling', 'autoscalers.davit.io'],
@@ -19,24 +22,30 @@ const MAX_EXPANDED = 15;
 /** The views available for this cluster. */
 export function viewNames() {
   const has = { overview: true, timeline: hasHistory(), compare: hasHistory(), connection: hasExplanations(), policies: hasExplanations(), backups: kindById('backupruns.davit.io') };
-  return Object.keys(has).filter(name => has[name]);
+  return Object.keys(has).filter(name => field(has, name));
 }
 
+/** @param {{view: string, kindId?: string, onChosen: () => void}} props */
 export function Sidebar({ view, kindId, onChosen }) {
   const all = kinds.use();
+  /** @type {(target: string, text: string, isCurrent: boolean) => unknown} */
   const item = (target, text, isCurrent) => html`<li><a href=${target} onClick=${onChosen} aria-current=${isCurrent ? 'page' : undefined}>${text}</a></li>`;
+  /** @param {Kind[]} some */
   const list = some => html`<ul>${some.map(kind => item(link(['list', kind.id]), titleOf(kind), kind.id === kindId))}</ul>`;
   const others = all.filter(kind => !Object.values(EVERYDAY).flat().includes(kind.id));
   const added = others.filter(kind => isCustom(kind) && kind.group !== 'davit.io');
+  /** @param {Kind} kind */
   const isOpen = kind => kind.id === kindId || (added.length <= MAX_EXPANDED && added.includes(kind));
+  /** @param {Kind[]} some */
   const groups = some => [...Map.groupBy(some, kind => kind.group)].sort(([one], [other]) => one.localeCompare(other)).map(([name, members]) => html`
     <details key=${name} open=${members.some(isOpen) || undefined}><summary>${name || t.nav.core}</summary>${list(members)}</details>`);
+  /** @type {(title: string, some: Kind[], show: (some: Kind[]) => unknown) => unknown} */
   const section = (title, some, show) => some.length > 0 && html`<p class="group">${title}</p>${show(some)}`;
   const custom = section(t.nav.custom, others.filter(isCustom), groups);
   return html`<nav class="sidebar" id="sidebar" aria-label=${t.nav.title}>
-    <ul>${viewNames().map(name => item(link([name]), t.views[name], name === view))}</ul>
+    <ul>${viewNames().map(name => item(link([name]), field(t.views, name), name === view))}</ul>
     ${added.length <= MAX_EXPANDED && custom}
-    ${Object.entries(EVERYDAY).map(([name, ids]) => section(t.nav.groups[name], ids.map(kindById).filter(Boolean), list))}
+    ${Object.entries(EVERYDAY).map(([name, ids]) => section(field(t.nav.groups, name), ids.flatMap(id => kindById(id) ?? []), list))}
     ${added.length > MAX_EXPANDED && custom}
     ${section(t.nav.builtIn, others.filter(kind => !isCustom(kind)), groups)}
   </nav>`;

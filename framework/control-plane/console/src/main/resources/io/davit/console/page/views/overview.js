@@ -12,19 +12,30 @@ import { Usage, limitsOf } from '../parts/chart.js';
 import { link, objectLink } from '../route.js';
 import { t } from '../texts.js';
 
+/**
+ * @typedef {import('../api/kinds.js').Kind} Kind
+ * @typedef {{kind: Kind, row: {namespace?: string, name: string}, tone?: string, text?: string, message?: string}} Trouble
+ * @typedef {{kind: Kind, count: number, healthy: number, troubles: Trouble[], loading?: boolean, error?: Error}} Health
+ */
+
 const MOST = 12;
 const POLL_EVERY = 3000;
 
 /** The pause after a poll is at least this many times its duration, which limits the load on a large cluster. */
 const REST_FACTOR = 5;
 
+/** @param {string} [tone] */
 const isTrouble = tone => tone === 'bad' || tone === 'busy';
 
-/** Returns `{kind, count, healthy, troubles, loading, error}`, judged by the Status and Ready columns. It has no kind if the user cannot list it. */
+/**
+ * Returns the health of a built-in kind, judged by the Status and Ready columns. It has no kind if the user cannot list it.
+ * @param {string} id @param {string} namespace @param {number} [at]
+ */
 function useHealth(id, namespace, at) {
   const served = kindById(id);
   const { list } = useAllowed(served ? { list: [permission('list', served, { namespace })] } : {});
   const kind = list ? served : undefined;
+  /** @type {{columns: {name: string}[], rows: any[]}} */
   const table = useTable(kind, { namespace, at, whole: id === 'nodes' });
   const [status, ready] = ['Status', 'Ready'].map(name => table.columns.findIndex(column => column.name === name));
   const troubles = table.rows.flatMap(row => {
@@ -36,8 +47,12 @@ function useHealth(id, namespace, at) {
   return { ...table, kind, count: table.rows.length, healthy: table.rows.length - troubles.length, troubles, pending: served && list === undefined };
 }
 
-/** The same for a custom kind, judged by its conditions. */
+/**
+ * The same for a custom kind, judged by its conditions.
+ * @type {(kind: Kind, namespace: string, at: number | undefined, signal: AbortSignal) => Promise<Health>}
+ */
 async function readHealth(kind, namespace, at, signal) {
+  /** @type {Health} */
   const health = { kind, count: 0, healthy: 0, troubles: [] };
   for await (const page of pages(pathOf(kind, namespace), { at, signal })) {
     for (const object of page.items) {
@@ -50,15 +65,18 @@ async function readHealth(kind, namespace, at, signal) {
   return health;
 }
 
-/** Returns the health of the custom kinds that the user can list; undefined at first. They are polled, because there can be too many for a watch each. */
+/**
+ * Returns the health of the custom kinds that the user can list; undefined at first. They are polled, because there can be too many for a watch each.
+ * @type {(namespace: string, at?: number) => Health[] | undefined}
+ */
 function useCustomHealth(namespace, at) {
   const custom = kinds.use().filter(isCustom);
   const [all, setAll] = useState();
-  useTask(async signal => {
+  useTask(async (/** @type {AbortSignal} */ signal) => {
     do {
       const start = performance.now();
       const found = new Map();
-      await eachAtOnce(custom, async kind => {
+      await eachAtOnce(custom, async (/** @type {Kind} */ kind) => {
         if (await isAllowed(permission('list', kind, { namespace }))) found.set(kind, await readHealth(kind, namespace, at, signal).catch(error => ({ kind, troubles: [], error })));
       });
       if (!signal.aborted) setAll(custom.flatMap(kind => found.get(kind) ?? []));
@@ -69,6 +87,7 @@ function useCustomHealth(namespace, at) {
   return all;
 }
 
+/** @param {Health} health */
 function Tile({ kind, count, healthy, troubles, error }) {
   const [tone, note] = error ? ['', t.overview.unreadable] : troubles.length ? ['busy', t.overview.unwell(troubles.length)] : ['good', count > 0 && healthy === count && t.overview.well];
   return html`<a class="card tile" href=${link(['list', kind.id])}>
@@ -77,6 +96,7 @@ function Tile({ kind, count, healthy, troubles, error }) {
   </a>`;
 }
 
+/** @param {{namespace: string, at?: number}} props */
 function Recent({ namespace, at }) {
   const changes = useChanges({ namespace, people: true }, at);
   return html`<${Card} title=${t.overview.recent} tools=${html`<a href=${link(['timeline'])}>${t.views.timeline}</a>`}>
@@ -84,18 +104,19 @@ function Recent({ namespace, at }) {
   <//>`;
 }
 
+/** @param {{namespace: string, at?: number}} props */
 export default function Overview({ namespace, at }) {
   const nodes = useHealth('nodes', namespace, at);
   const wanted = [useHealth('pods', namespace, at), useHealth('deployments.apps', namespace, at), nodes];
   const custom = useCustomHealth(namespace, at);
   const heading = html`<${Heading} title=${t.views.overview} note=${namespace || t.allNamespaces} />`;
   if (wanted.some(each => each.pending)) return heading;
-  const builtIn = wanted.filter(each => each.kind);
+  const builtIn = /** @type {Health[]} */ (wanted.filter(each => each.kind));
   // an empty custom kind only gets a tile where there is nothing else to start from
   const all = [...builtIn, ...(custom ?? []).filter(each => each.count !== 0 || !builtIn.length)];
   if (!all.length) return html`${heading}<${Quiet}>${custom ? t.overview.nothingListable : t.loading}<//>`;
-  const capacity = limitsOf(t.usage.allocatable, name => nodes.rows.reduce((sum, row) => sum + quantity(row.object.status?.allocatable?.[name]), 0));
-  const troubles = all.flatMap(each => each.troubles).sort((one, other) => (other.tone === 'bad') - (one.tone === 'bad'));
+  const capacity = limitsOf(t.usage.allocatable, (/** @type {string} */ name) => nodes.rows.reduce((sum, row) => sum + quantity(row.object.status?.allocatable?.[name]), 0));
+  const troubles = all.flatMap(each => each.troubles).sort((one, other) => Number(other.tone === 'bad') - Number(one.tone === 'bad'));
   const rows = troubles.slice(0, MOST).map(({ kind, row, tone, text, message }) => [
     html`<a href=${objectLink(kind.id, row.namespace, row.name)}>${kind.kind} ${row.namespace && !namespace ? `${row.namespace}/` : ''}${row.name}</a>`,
     html`<${Badge} tone=${tone}>${text}<//> <span class="quiet">${message}</span>`,
