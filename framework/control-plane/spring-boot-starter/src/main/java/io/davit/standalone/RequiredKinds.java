@@ -25,6 +25,7 @@ final class RequiredKinds {
         Set<String> problems = new TreeSet<>();
         for (OperatorPlan plan : operators) {
             plan.steps().stream()
+                    .filter(step -> !step.isInTarget())
                     .flatMap(step -> step.kinds().stream())
                     .map(RequiredKinds::resourceOf)
                     .forEach(declared::add);

@@ -13,6 +13,7 @@ final class DisruptionWarnings {
 
     static Stream<String> find(OperatorPlan plan) {
         return plan.steps(Role.DESIRED)
+                .filter(step -> !step.isInTarget()) // which cannot have a guard
                 .filter(step -> step.resultShape().cardinality() == Cardinality.LIST && !plan.isGuarded(step))
                 .filter(step -> step.resultShape().type() == Pod.class
                         || step.resultShape().type() == StatefulSet.class)

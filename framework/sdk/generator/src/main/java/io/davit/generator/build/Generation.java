@@ -5,6 +5,7 @@ import io.davit.generator.change.BreakingChanges;
 import io.davit.generator.change.OperatorBaseline;
 import io.davit.generator.change.StoredResult;
 import io.davit.generator.chart.Chart;
+import io.davit.generator.chart.ChartTargets;
 import io.davit.generator.chart.ChartWebhooks;
 import io.davit.generator.chart.StandaloneMode;
 import io.davit.generator.crd.CrdGenerator;
@@ -134,7 +135,13 @@ public final class Generation {
                 .toList();
         if (!isLibrary) {
             Map<String, String> chart = generateChart(
-                    generatorSettings, shipped, RbacGenerator.merge(permissions), webhooks, isStandalone, warnings);
+                    generatorSettings,
+                    shipped,
+                    RbacGenerator.merge(permissions),
+                    RbacGenerator.generateForTargets(classes),
+                    webhooks,
+                    isStandalone,
+                    warnings);
             generatorSettings
                     .resourceDirectory()
                     .ifPresent(directory -> StandaloneChart.write(directory, isStandalone ? chart : Map.of()));
@@ -260,12 +267,14 @@ public final class Generation {
             GeneratorSettings settings,
             List<CustomResourceDefinition> crds,
             List<Permission> permissions,
+            List<Permission> permissionsInTargets,
             WebhookClasses webhooks,
             boolean isStandalone,
             Consumer<String> warnings) {
         Map<String, String> chart = webhooks.hasWebhooks()
                 ? ChartWebhooks.generateChart(settings.application(), crds, permissions, webhooks.convertedCrds())
                 : Chart.generate(settings.application(), crds, permissions);
+        ChartTargets.addTo(chart, permissionsInTargets);
         StandaloneMode.Store store = StandaloneMode.Store.EMBEDDED;
         try {
             List<Path> roots = Stream.concat(settings.classes().stream(), settings.sources().stream())

@@ -1,5 +1,6 @@
 package io.davit.generator.build;
 
+import io.davit.generator.chart.ChartTargets;
 import io.davit.generator.manifest.BundleExamples;
 import io.davit.generator.manifest.OlmBundle;
 import io.davit.generator.manifest.PlainManifests;
@@ -43,13 +44,22 @@ final class ManifestAndBundleWriter {
                 "the plain manifests",
                 "skipManifests",
                 !values.isEmpty() || settings.namespace() != null,
-                () -> PlainManifests.render(new ChartRenderer(chartFiles), settings.namespace(), values));
+                () -> renderManifests(values));
         writeFormat(
                 settings.bundle(),
                 "the OLM bundle",
                 "skipBundle",
                 !projectFiles.keySet().stream().allMatch(BundleExamples::isExample),
                 () -> OlmBundle.generate(new ChartRenderer(chartFiles), values, webhooks.get(), projectFiles));
+    }
+
+    /** The roles of a target have a directory of their own, so that they are not applied with the operator. */
+    private Map<String, String> renderManifests(String values) {
+        ChartRenderer chart = new ChartRenderer(chartFiles);
+        Map<String, String> files = new TreeMap<>(PlainManifests.render(chart, settings.namespace(), values));
+        ChartTargets.renderRoles(chartFiles, chart.metadata("name"))
+                .ifPresent(roles -> files.put("targets/roles.yaml", roles));
+        return files;
     }
 
     private void writeFormat(

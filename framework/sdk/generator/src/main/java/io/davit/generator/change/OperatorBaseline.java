@@ -1,5 +1,6 @@
 package io.davit.generator.change;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -38,10 +39,19 @@ public final class OperatorBaseline {
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<RecordedMethod> methods) {}
 
     /** @param name the value of {@code @Desired} */
-    private record Dependent(String kind, String resource, String name, boolean keep) {
+    private record Dependent(
+            String kind,
+            String resource,
+            String name,
+            boolean keep,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean inTarget) {
+
+        boolean hasKindAndClusterOf(Dependent other) {
+            return resource.equals(other.resource) && inTarget == other.inTarget;
+        }
 
         boolean isContainedIn(List<Dependent> others) {
-            return others.stream().anyMatch(other -> other.resource.equals(resource) && other.name.equals(name));
+            return others.stream().anyMatch(other -> hasKindAndClusterOf(other) && other.name.equals(name));
         }
 
         String formatAnnotation() {
@@ -90,17 +100,17 @@ public final class OperatorBaseline {
 
     private static Optional<BreakingChange> findBreakingChange(
             ReleasedOperator operator, Dependent before, OperatorPlan plan) {
-        String location = operator.name() + " " + before.kind();
-        List<Dependent> ofKind = dependents(plan).stream()
-                .filter(each -> each.resource().equals(before.resource()))
-                .toList();
-        boolean retired =
-                plan.retired().stream().map(HasMetadata::getFullResourceName).anyMatch(before.resource()::equals);
+        String location = operator.name() + " " + before.kind() + (before.inTarget() ? " in a target" : "");
+        List<Dependent> ofKind =
+                dependents(plan).stream().filter(before::hasKindAndClusterOf).toList();
+        boolean retired = (before.inTarget() ? plan.retiredInTargets() : plan.retired())
+                .stream().map(HasMetadata::getFullResourceName).anyMatch(before.resource()::equals);
         if (ofKind.isEmpty() && !retired && !before.keep()) {
             return Optional.of(new BreakingChange(
                     location,
                     "is no longer desired or watched, so the existing objects stay",
-                    "add @Operator(retired = %s.class) to delete them".formatted(before.kind())));
+                    "add @%s(retired = %s.class) to delete them"
+                            .formatted(before.inTarget() ? "TargetCluster" : "Operator", before.kind())));
         }
         if (before.isContainedIn(ofKind)) {
             return Optional.empty();
@@ -122,7 +132,8 @@ public final class OperatorBaseline {
                                 HasMetadata.getKind(kind),
                                 HasMetadata.getFullResourceName(kind),
                                 step.desiredAnnotation().value(),
-                                step.desiredAnnotation().keep())))
+                                step.desiredAnnotation().keep(),
+                                step.isInTarget())))
                 .sorted(Comparator.comparing(Dependent::resource).thenComparing(Dependent::name))
                 .toList();
     }

@@ -31,8 +31,12 @@ final class EscalationWarnings {
     static void warn(OperatorPlan plan, Consumer<String> warnings) {
         plan.steps(Role.DESIRED)
                 .forEach(step -> step.kinds().stream()
-                        .filter(kind -> HasMetadata.getGroup(kind).equals(RBAC_GROUP))
+                        .filter(EscalationWarnings::grantsPermissions)
                         .forEach(kind -> warn(plan, step, HasMetadata.getPlural(kind), warnings)));
+    }
+
+    static boolean grantsPermissions(Class<?> kind) {
+        return HasMetadata.getGroup(kind).equals(RBAC_GROUP);
     }
 
     private static void warn(OperatorPlan plan, Step step, String resource, Consumer<String> warnings) {

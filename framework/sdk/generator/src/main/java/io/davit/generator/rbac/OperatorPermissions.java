@@ -28,22 +28,61 @@ final class OperatorPermissions {
     private static final String FOR_EVICTION_CAUSES = ", rejected evictions";
 
     private final OperatorPlan plan;
+    private final boolean inTarget;
     private final List<Permission> permissions = new ArrayList<>();
 
-    private OperatorPermissions(OperatorPlan plan) {
+    private OperatorPermissions(OperatorPlan plan, boolean inTarget) {
         this.plan = plan;
+        this.inTarget = inTarget;
     }
 
     static Stream<Permission> infer(OperatorPlan plan) {
-        OperatorPermissions permissions = new OperatorPermissions(plan);
+        OperatorPermissions permissions = new OperatorPermissions(plan, false);
         permissions.addPrimaryResourceRules();
         permissions.addExternalStateRules();
-        plan.steps(Role.DESIRED).forEach(permissions::addDesiredObjectRules);
+        permissions.steps(Role.DESIRED).forEach(permissions::addDesiredObjectRules);
         plan.steps(Role.GUARD).forEach(permissions::addGuardRules);
         plan.steps(Role.PARTIAL).forEach(permissions::addPartialObjectRules);
-        plan.steps(Role.RELATED).forEach(permissions::addRelatedObjectRules);
+        permissions.steps(Role.RELATED).forEach(permissions::addRelatedObjectRules);
         plan.retired().forEach(permissions::addRetiredKindRules);
         return permissions.permissions.stream();
+    }
+
+    /** Returns the rules in each target. Those for the watched namespaces apply wherever the administrator binds them. */
+    static Stream<Permission> inferForTargets(OperatorPlan plan) {
+        OperatorPermissions permissions = new OperatorPermissions(plan, true);
+        permissions.addClusterIdentityRule();
+        permissions.steps(Role.DESIRED).forEach(permissions::addDesiredObjectRules);
+        permissions.steps(Role.RELATED).forEach(permissions::addRelatedObjectRules);
+        plan.retiredInTargets().forEach(permissions::addRetiredKindRules);
+        permissions.addEscalationRules();
+        return permissions.permissions.stream();
+    }
+
+    private Stream<Step> steps(Role role) {
+        return plan.steps(role).filter(step -> step.isInTarget() == inTarget);
+    }
+
+    private void addClusterIdentityRule() {
+        permissions.add(new Permission(
+                PermissionScope.CLUSTER,
+                "",
+                "namespaces",
+                List.of("kube-system"),
+                List.of("get"),
+                Set.of(operatorName() + ", the cluster's identity")));
+    }
+
+    /** Methods have no client for a target, so only these verbs of an {@code @RbacRule} can be needed there. */
+    private void addEscalationRules() {
+        if (steps(Role.DESIRED)
+                .flatMap(step -> step.kinds().stream())
+                .anyMatch(EscalationWarnings::grantsPermissions)) {
+            DeclaredPermissions.read(plan.type())
+                    .map(rule -> rule.retainVerbs(List.of("bind", "escalate")))
+                    .filter(rule -> !rule.verbs().isEmpty())
+                    .forEach(this::add);
+        }
     }
 
     static boolean isRuntimeReason(String reason) {
@@ -62,6 +101,9 @@ final class OperatorPermissions {
             add(Permission.forKind(resource, "", operatorName() + ", finalizer", "patch"));
         } else if (new ExternalPlan(plan).marksResources()) {
             add(Permission.forKind(resource, "", operatorName() + ", selector", "patch"));
+        }
+        if (plan.hasTargets()) {
+            add(Permission.forKind(resource, "", operatorName() + ", target placements", "patch"));
         }
         if (plan.has(Role.TASK)) {
             add(Permission.forKind(resource, "", operatorName() + ", finished tasks", "patch"));
@@ -121,7 +163,7 @@ final class OperatorPermissions {
                     desired.anyNamespace());
             if (!desired.keep() || desired.recreate() || desired.once()) {
                 add(Permission.forKind(kind, "", qualifiedStepName(step), "delete"), desired.anyNamespace());
-            } else if (!plan.formerFieldManagers().isEmpty()) {
+            } else if (!inTarget && !plan.formerFieldManagers().isEmpty()) {
                 // With OwnerReferencesPermissionEnforcement, removing a former owner reference requires it.
                 add(
                         Permission.forKind(kind, "", qualifiedStepName(step) + ", migration", "delete"),
@@ -142,8 +184,7 @@ final class OperatorPermissions {
         if (ofStatefulSet) {
             add(Permission.forKind(Pod.class, "", reason, "list", "watch", "delete"));
         }
-        if (ofStatefulSet
-                || plan.steps(Role.DESIRED).anyMatch(step -> step.kinds().contains(PersistentVolumeClaim.class))) {
+        if (ofStatefulSet || steps(Role.DESIRED).anyMatch(step -> step.kinds().contains(PersistentVolumeClaim.class))) {
             add(Permission.forKind(PersistentVolumeClaim.class, "", reason + ", replacement", "get", "delete"));
         }
     }
@@ -177,8 +218,22 @@ final class OperatorPermissions {
      *     cluster-scoped resource
      */
     private void add(Permission permission, boolean allNamespaces) {
-        permissions.add(
-                allNamespaces || !plan.namespaced() ? permission.withScope(PermissionScope.CLUSTER) : permission);
+        if (inTarget) {
+            addInTarget(permission);
+        } else {
+            permissions.add(
+                    allNamespaces || !plan.namespaced() ? permission.withScope(PermissionScope.CLUSTER) : permission);
+        }
+    }
+
+    /** A RoleBinding also grants access to its own Namespace, so only watching namespaces takes a cluster-wide rule. */
+    private void addInTarget(Permission permission) {
+        List<String> clusterWide = permission.scope() == PermissionScope.CLUSTER ? List.of(WATCH_VERBS) : List.of();
+        Stream.of(
+                        permission.retainVerbs(clusterWide),
+                        permission.withoutVerbs(clusterWide).withScope(PermissionScope.WATCHED))
+                .filter(each -> !each.verbs().isEmpty())
+                .forEach(permissions::add);
     }
 
     private String operatorName() {

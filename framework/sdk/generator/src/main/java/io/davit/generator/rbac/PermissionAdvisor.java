@@ -129,6 +129,9 @@ public final class PermissionAdvisor {
             return "";
         }
         List<String> all = findMatchingMethods(denied, step -> true);
+        if (all.isEmpty() && hasMethodInTarget(denied)) {
+            return "the methods for them apply only to targets; add one without the attribute in";
+        }
         if (all.isEmpty()) {
             return writes
                     ? "no method returns them; return them from a @Desired method"
@@ -150,11 +153,17 @@ public final class PermissionAdvisor {
                 : "";
     }
 
+    private boolean hasMethodInTarget(DeniedRequest denied) {
+        return plans.stream()
+                .flatMap(plan -> plan.steps().stream())
+                .anyMatch(step -> step.isInTarget() && matches(step, denied));
+    }
+
     private List<String> findMatchingMethods(DeniedRequest denied, Predicate<Step> filter) {
         List<String> methods = new ArrayList<>();
         for (OperatorPlan plan : plans) {
             plan.steps().stream()
-                    .filter(step -> matches(step, denied) && filter.test(step))
+                    .filter(step -> !step.isInTarget() && matches(step, denied) && filter.test(step))
                     .forEach(step -> methods.add(plan.type().getSimpleName() + "." + step.name()));
         }
         return methods;

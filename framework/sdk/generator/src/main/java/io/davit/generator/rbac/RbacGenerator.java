@@ -33,6 +33,16 @@ public final class RbacGenerator {
         return merge(unmergedRules(classes, warnings));
     }
 
+    /** Returns the rules that the operators need in each target, merged; none if no operator has a target. */
+    public static List<Permission> generateForTargets(Collection<? extends Class<?>> classes) {
+        return merge(classes.stream()
+                .filter(type -> type.isAnnotationPresent(Operator.class))
+                .map(OperatorPlan::of)
+                .filter(OperatorPlan::hasTargets)
+                .flatMap(OperatorPermissions::inferForTargets)
+                .toList());
+    }
+
     /** Returns the rules unmerged, each with a single reason. */
     public static List<Permission> unmergedRules(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
         return classes.stream()

@@ -182,6 +182,22 @@ class GenerationTest {
     }
 
     @Test
+    void writesTheRolesOfTargetsApartFromTheOperatorsManifests() throws IOException {
+        generate();
+        assertThat(listFiles("manifests")).noneMatch(file -> file.startsWith("targets"));
+        Files.delete(projectDirectory.resolve("classes/io/davit/generator/samples/webpage/WebPages.class"));
+        copyClasses("io.davit.generator.samples.target.RemotePages");
+
+        generate();
+
+        assertThat(readProjectFile("manifests/targets/roles.yaml"))
+                .contains("name: web-pages-target-cluster\n", "name: web-pages-target\n", "[deployments]");
+        assertThat(readProjectFile("manifests/operator.yaml")).doesNotContain("deployments");
+        assertThat(readProjectFile("manifests/kustomization.yaml")).doesNotContain("targets");
+        assertThat(readProjectFile("chart/values.yaml")).contains("\ntargets: {}\n");
+    }
+
+    @Test
     void mergesExtraValuesAndTheirSchema() throws IOException {
         writeProjectFile("additions/values.extra.yaml", "theme: dark\n");
         assertThatThrownBy(this::generate).hasMessageContaining("values.extra.schema.json");

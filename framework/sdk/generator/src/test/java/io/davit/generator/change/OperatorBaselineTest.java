@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.generator.samples.webpage.WebPage;
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
+import io.davit.operator.TargetCluster;
 import io.davit.operator.plan.OperatorPlan;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
@@ -45,6 +46,19 @@ class OperatorBaselineTest {
         }
     }
 
+    @Operator(retired = ServiceAccount.class)
+    static class Moved {
+        @TargetCluster
+        String region(WebPage page) {
+            return "eu";
+        }
+
+        @Desired(in = "region")
+        Secret login(WebPage page) {
+            return new Secret();
+        }
+    }
+
     @Operator(name = "pages")
     static class Renamed extends First {}
 
@@ -61,6 +75,22 @@ class OperatorBaselineTest {
                 .satisfiesExactly(
                         change -> assertThat(change).contains("Secret changes from @Desired to @Desired(\"login\")"),
                         change -> assertThat(change).contains("@Operator(retired = ServiceAccount.class)"));
+    }
+
+    @Test
+    void reportsAKindThatMovesToATargetOrBack() {
+        String moved = OperatorBaseline.serialize(List.of(OperatorPlan.of(Moved.class)));
+
+        assertThat(breakingChangesTo(Moved.class))
+                .singleElement()
+                .asString()
+                .contains("@Operator(retired = Secret.class)");
+        assertThat(OperatorBaseline.changesSince(moved, List.of(OperatorPlan.of(First.class))))
+                .singleElement()
+                .asString()
+                .contains("Secret in a target", "@TargetCluster(retired = Secret.class)");
+        assertThat(OperatorBaseline.changesSince(moved, List.of(OperatorPlan.of(Moved.class))))
+                .isEmpty();
     }
 
     @Test

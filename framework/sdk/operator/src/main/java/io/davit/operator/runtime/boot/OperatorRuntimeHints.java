@@ -3,6 +3,7 @@ package io.davit.operator.runtime.boot;
 import io.davit.operator.Conversion;
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
+import io.davit.operator.TargetCluster;
 import io.davit.operator.Webhook;
 import io.davit.operator.josdk.ConfigurationServiceCustomizer;
 import io.davit.operator.plan.ConvertedVersions;
@@ -80,6 +81,10 @@ final class OperatorRuntimeHints implements BeanRegistrationAotProcessor {
         Desired desired = method.getAnnotation(Desired.class);
         if (desired != null) {
             Stream.of(desired.kinds()).map(ResolvableType::forClass).forEach(types::add);
+        }
+        TargetCluster target = method.getAnnotation(TargetCluster.class);
+        if (target != null) {
+            Stream.of(target.retired()).map(ResolvableType::forClass).forEach(types::add);
         }
         return types;
     }
