@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,8 @@ record ApplicationOperators(
         @Nullable TestedPermissions permissions,
         boolean verifiesCaches,
         @Nullable CreatedNamespaces createdNamespaces,
-        Optional<LoadedObjects> loadedObjects)
+        Optional<LoadedObjects> loadedObjects,
+        TestTargets targets)
         implements RunningOperators {
 
     ApplicationOperators(
@@ -33,7 +35,7 @@ record ApplicationOperators(
             SharedCluster cluster,
             @Nullable TestedPermissions permissions,
             boolean verifiesCaches) {
-        this(operators, cluster, permissions, verifiesCaches, null, Optional.empty());
+        this(operators, cluster, permissions, verifiesCaches, null, Optional.empty(), TestTargets.NONE);
     }
 
     @Override
@@ -53,6 +55,7 @@ record ApplicationOperators(
     public boolean isIdle() {
         return operators.isIdle()
                 && cluster.isIdle()
+                && targets.isIdle()
                 && (!verifiesCaches || (cachesMatchServer() && operators.isIdle()));
     }
 
@@ -86,7 +89,10 @@ record ApplicationOperators(
 
     @Override
     public List<String> describeDeniedRequests() {
-        return permissions == null ? List.of() : permissions.describeDeniedRequests();
+        return permissions == null
+                ? List.of()
+                : Stream.concat(permissions.describeDeniedRequests().stream(), targets.describeDeniedRequests())
+                        .toList();
     }
 
     @Override

@@ -73,6 +73,10 @@ record ApplicationUnderFaults(
         return testContext.getBean(Config.class);
     }
 
+    TestTargets targets() {
+        return testContext.getBean(TestTargets.class);
+    }
+
     OperatorClock clock() {
         return testContext.getBean(OperatorClock.class);
     }

@@ -14,11 +14,10 @@ import java.util.Map;
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions">Resource versions</a>
  */
-record ClusterHistory(GenericResourceClient objects, String namespace) {
+record ClusterHistory(SharedCluster cluster, GenericResourceClient objects, String namespace) {
 
     long currentRevision() {
-        return SharedCluster.get()
-                .revision()
+        return cluster.revision()
                 .orElseGet(() -> Long.parseLong(objects.client()
                         .namespaces()
                         .list(new ListOptionsBuilder().withLimit(1L).build())

@@ -40,7 +40,7 @@ final class EmbeddedCluster extends SharedCluster {
 
     private volatile @Nullable Simulation simulation;
     private final InstantSource baseTime = this::baseInstant;
-    private final OperatorClock clock = new OperatorClock(baseTime.withZone(ZoneOffset.UTC));
+    private final OperatorClock clock;
     private final Map<String, ServiceAccountRequestLog> requestLogsByUser = new ConcurrentHashMap<>();
     private final ServiceAccountTokens tokens = new ServiceAccountTokens();
     private final RunningDavit davit;
@@ -48,8 +48,10 @@ final class EmbeddedCluster extends SharedCluster {
     private final BackgroundStart<List<TestControllers.Running>> firstControllers;
     private volatile List<TestControllers.Running> controllers = List.of();
 
-    EmbeddedCluster(TestSettings settings) {
+    /** @param sharedClock the clock of another cluster, or null for one of its own */
+    EmbeddedCluster(TestSettings settings, @Nullable OperatorClock sharedClock) {
         super(settings);
+        clock = sharedClock == null ? new OperatorClock(baseTime.withZone(ZoneOffset.UTC)) : sharedClock;
         testControllers = ServiceLoader.load(TestControllers.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .toList();
@@ -66,7 +68,7 @@ final class EmbeddedCluster extends SharedCluster {
             startControllers();
             return controllers;
         });
-        if (testControllers.isEmpty()) {
+        if (testControllers.isEmpty() && sharedClock == null) {
             LOG.warn(
                     "No controllers are on the class path, so dependents and the contents of deleted namespaces are not garbage collected."
                             + " Add the dependency io.davit:davit-operator-test to get them.");

@@ -66,6 +66,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
                 reusedProcess.proxy().follow(faultPlan, recorder);
             }
             TestNamespace.create(namespace, testRun.objectAccess().client());
+            targets().createNamespacesFor(namespace);
             if (reusedProcess == null) {
                 startProcess();
             } else {
@@ -92,6 +93,11 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     FaultPlan plan() {
         return faultPlan;
+    }
+
+    @Override
+    public TestTargets targets() {
+        return application.targets();
     }
 
     /** Returns whether the run reused the process of an earlier run, which may have leftover state. */
@@ -159,7 +165,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     /** The existing objects that the operators have created, oldest first. */
     List<ObjectRef> findDependents() {
         return faultPlan.objects().stream()
-                .filter(Write::mayCreate)
+                .filter(write -> write.mayCreate() && write.target().isEmpty())
                 .flatMap(write -> toObjectRef(write).stream())
                 .distinct()
                 .filter(objectRef -> !testRun.appliedObjects().allOldestFirst().contains(objectRef)
@@ -198,8 +204,11 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     private Ending captureState() {
-        List<Item> items = writtenObjects()
-                .flatMap(objectRef -> readItem(objectRef).stream())
+        List<Item> items = Stream.concat(
+                        writtenObjects()
+                                .flatMap(objectRef ->
+                                        objectCache.get(objectRef).stream().map(object -> toItem(object, ""))),
+                        targets().all().stream().flatMap(this::readItemsIn))
                 .toList();
         return Ending.of(items, namespace).with(captureFakes());
     }
@@ -217,6 +226,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         OperatorProcess process = currentProcess;
         return process != null
                 && process.operators().isIdle()
+                && targets().isIdle()
                 && process.isIdle() // before the next check, which costs a request per object
                 && writtenObjects().allMatch(objectRef -> isObservedByOperators(objectRef, process.proxy()))
                 && process.isIdle()
@@ -279,7 +289,10 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     @Override
     public List<String> describeDeniedRequests() {
-        return application.permissions().describeDeniedRequests();
+        return Stream.concat(
+                        application.permissions().describeDeniedRequests().stream(),
+                        targets().describeDeniedRequests())
+                .toList();
     }
 
     @Override
@@ -333,6 +346,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
             }
         } finally {
             closeProcesses();
+            targets().discardNamespacesFor(namespace);
         }
     }
 
@@ -382,7 +396,10 @@ final class FaultRun implements RunningOperators, AutoCloseable {
                 config -> new LocalClientFactory(proxy.transport(), config),
                 proxy::call,
                 SharedCluster.get().clock(),
-                null);
+                null,
+                targets().all().stream()
+                        .map(target -> target.toTarget(proxy.transportTo(target.name(), target.server())))
+                        .toList());
         OperatorProcess started;
         try {
             started = OperatorProcess.start(application.processPool().takeNew(), environment, proxy);
@@ -426,11 +443,16 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         return application.captureFakes(namespace);
     }
 
-    /** All objects that the operators or the test have written. */
+    /** All objects that the operators or the test have written in the test's own cluster. */
     private Stream<ObjectRef> writtenObjects() {
-        return Stream.concat(
-                        faultPlan.objects().stream().flatMap(write -> toObjectRef(write).stream()),
-                        testRun.appliedObjects().allOldestFirst().stream())
+        return Stream.concat(objectsWrittenIn(""), testRun.appliedObjects().allOldestFirst().stream())
+                .distinct();
+    }
+
+    private Stream<ObjectRef> objectsWrittenIn(String target) {
+        return faultPlan.objects().stream()
+                .filter(write -> write.target().equals(target))
+                .flatMap(write -> toObjectRef(write).stream())
                 .distinct();
     }
 
@@ -444,14 +466,20 @@ final class FaultRun implements RunningOperators, AutoCloseable {
                         write.name().replace(Write.HOME, namespace)));
     }
 
-    private Optional<Item> readItem(ObjectRef objectRef) {
-        boolean inOtherNamespace =
-                objectRef.namespace() != null && !objectRef.namespace().equals(namespace);
-        return objectCache
-                .get(objectRef)
-                .map(it -> ClusterObject.of(
-                        (inOtherNamespace ? objectRef.namespace() + "/" : "") + objectRef.name(),
-                        Objects.requireNonNull(
-                                testRun.objectAccess().serialization().convertValue(it, JsonNode.class))));
+    private Stream<Item> readItemsIn(EmbeddedTarget target) {
+        GenericResourceClient objects = target.objects();
+        return objectsWrittenIn(target.name())
+                .flatMap(objectRef ->
+                        Stream.ofNullable(objects.resource(objectRef).get()))
+                .map(object -> toItem(object, target.name()));
+    }
+
+    private Item toItem(GenericKubernetesResource object, String target) {
+        String location = object.getMetadata().getNamespace();
+        return ClusterObject.of(
+                (location == null || location.equals(namespace) ? "" : location + "/")
+                        + object.getMetadata().getName()
+                        + Write.suffixFor(target),
+                Objects.requireNonNull(testRun.objectAccess().serialization().convertValue(object, JsonNode.class)));
     }
 }

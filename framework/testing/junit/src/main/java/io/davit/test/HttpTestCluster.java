@@ -19,10 +19,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The HTTP-based implementation of {@link TestCluster}. */
-final class HttpTestCluster implements TestCluster {
+sealed class HttpTestCluster implements TestCluster permits HttpTestTarget {
 
     private static final String FIELD_MANAGER = "davit-test";
 
@@ -30,8 +31,14 @@ final class HttpTestCluster implements TestCluster {
     private final String namespace;
     private final GenericResourceClient genericClient;
     private final ClusterWaiter waiter;
+    private final Supplier<SharedCluster> cluster;
 
     HttpTestCluster(TestRun testRun, String namespace) {
+        this(testRun, namespace, SharedCluster::get);
+    }
+
+    HttpTestCluster(TestRun testRun, String namespace, Supplier<SharedCluster> cluster) {
+        this.cluster = cluster;
         this.testRun = testRun;
         this.namespace = namespace;
         this.genericClient = testRun.objectAccess();
@@ -46,6 +53,12 @@ final class HttpTestCluster implements TestCluster {
     @Override
     public TestCluster in(String other) {
         return new HttpTestCluster(testRun, other);
+    }
+
+    @Override
+    public TestTarget inTarget(String name) {
+        EmbeddedTarget target = testRun.operators().targets().require(name);
+        return new HttpTestTarget(testRun, target, target.namespaceFor(namespace));
     }
 
     @Override
@@ -183,7 +196,7 @@ final class HttpTestCluster implements TestCluster {
 
     @Override
     public void addInvariant(String description, Predicate<ClusterSnapshot> condition) {
-        testRun.invariants().add(description, condition, new ClusterHistory(genericClient, namespace));
+        testRun.invariants().add(description, condition, new ClusterHistory(cluster.get(), genericClient, namespace));
     }
 
     @Override
@@ -197,12 +210,12 @@ final class HttpTestCluster implements TestCluster {
         }
         if (SimulatedStatus.dependsOnPods(object)
                 && !(object instanceof Pod)
-                && SharedCluster.get().hasControllerManager()) {
+                && cluster.get().hasControllerManager()) {
             try (var ignored = SimulatedKubelet.start(genericClient, genericClient.toGeneric(object))) {
                 return awaitReadyOrJobComplete(kind, object);
             }
         }
-        if (object instanceof PersistentVolumeClaim && SharedCluster.get().hasControllerManager()) {
+        if (object instanceof PersistentVolumeClaim && cluster.get().hasControllerManager()) {
             return awaitReady(object); // The volume controller would reset a simulated phase.
         }
         awaitIdle();

@@ -142,6 +142,12 @@ final class OperatorServiceAccount implements DisposableBean {
                 .forEach(permission -> awaitPermission(permission, name));
     }
 
+    /** Grants the permissions in all namespaces of an embedded cluster, which applies them at once. */
+    void grantInAllNamespaces() {
+        create(clusterRole(name, PermissionScope.WATCHED));
+        grantClusterWide();
+    }
+
     /** Grants the permissions in one more watched namespace. A RoleBinding in it would not last through its deletion. */
     void grantInOtherNamespace(String namespace) {
         String binding = name + "-in-" + namespace;

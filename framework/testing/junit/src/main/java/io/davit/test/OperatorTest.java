@@ -48,4 +48,10 @@ public @interface OperatorTest {
 
     /** The operators to run. Defaults to all of the application's operators. */
     Class<?>[] value() default {};
+
+    /**
+     * The names of the operators' targets. Defaults to those in the application's properties. Each is another API server
+     * in this JVM; see {@link TestCluster#inTarget}.
+     */
+    String[] targets() default {};
 }

@@ -25,8 +25,10 @@ import org.springframework.test.context.MergedContextConfiguration;
  *
  * @param testClass the test class; each has its own operators, so that caches are not shared
  * @param operators empty for all
+ * @param targets empty for those in the properties
  */
-record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) implements ContextCustomizer {
+record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators, List<String> targets)
+        implements ContextCustomizer {
 
     private static final String NAMESPACES_PROPERTY = "davit.operator.namespaces";
 
@@ -91,6 +93,10 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                 "davitTestHttpClients",
                 new RootBeanDefinition(
                         HttpClients.class, () -> SharedCluster.get().httpClients()));
+        RootBeanDefinition testTargets =
+                new RootBeanDefinition(TestTargets.class, () -> TestTargets.start(targets, context.getBeanFactory()));
+        testTargets.setPrimary(true);
+        beans.registerBeanDefinition("davitTestTargets", testTargets);
         TestWebhooks webhooks = new TestWebhooks(TestSettings.load(), namespace, properties);
         webhooks.configure();
         context.addBeanFactoryPostProcessor(webhooks);
@@ -180,7 +186,8 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                         new CreatedNamespaces(beans, appliedObjects),
                         cluster instanceof EmbeddedCluster embedded
                                 ? Optional.of(new LoadedObjects(embedded, beans))
-                                : Optional.empty()),
+                                : Optional.empty(),
+                        beans.getBean(TestTargets.class)),
                 appliedObjects,
                 new Invariants());
     }

@@ -17,6 +17,8 @@ final class OperatorTestCustomizerFactory implements ContextCustomizerFactory {
         return annotation == null
                 ? null
                 : new OperatorTestCustomizer(
-                        OperatorTestLifecycle.findNamespaceOwner(test), List.of(annotation.value()));
+                        OperatorTestLifecycle.findNamespaceOwner(test),
+                        List.of(annotation.value()),
+                        List.of(annotation.targets()));
     }
 }

@@ -85,6 +85,7 @@ final class OperatorTestExtension implements BeforeAllCallback, TestInstancePost
         Class<?> type = parameter.getParameter().getType();
         Class<?> testClass = OperatorTestLifecycle.findNamespaceOwner(context.getRequiredTestClass());
         if (type == Lifecycles.class) {
+            rejectTargets((ConfigurableApplicationContext) application);
             return new Lifecycles(testClass, (ConfigurableApplicationContext) application);
         }
         if (type == Testbed.class) {
@@ -96,5 +97,15 @@ final class OperatorTestExtension implements BeforeAllCallback, TestInstancePost
         return type == KubernetesClient.class
                 ? application.getBean(AdministratorClient.class).forNamespace(cluster.namespace())
                 : cluster;
+    }
+
+    private static void rejectTargets(ConfigurableApplicationContext application) {
+        TestTargets.plansWithTargets(application.getBeanFactory()).stream()
+                .findFirst()
+                .ifPresent(plan -> {
+                    throw new IllegalStateException(
+                            "Lifecycles cannot simulate the targets of %s; select other operators in @OperatorTest, and use @ExploreFaults for this one"
+                                    .formatted(plan.type().getSimpleName()));
+                });
     }
 }

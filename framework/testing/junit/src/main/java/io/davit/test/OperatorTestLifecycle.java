@@ -41,6 +41,7 @@ final class OperatorTestLifecycle implements TestExecutionListener {
                 }
             } finally {
                 run.invariants().clear();
+                run.operators().targets().endOutages();
                 run.operators().loadedObjects().ifPresent(LoadedObjects::unload);
             }
         });
@@ -51,6 +52,7 @@ final class OperatorTestLifecycle implements TestExecutionListener {
     public void afterTestMethod(TestContext context) {
         findRun(context).ifPresent(run -> {
             run.invariants().clear();
+            run.operators().targets().endOutages();
             run.operators().loadedObjects().ifPresent(LoadedObjects::unload);
             DeniedRequests.assertNone(run.operators());
         });

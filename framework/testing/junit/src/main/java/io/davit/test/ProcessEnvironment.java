@@ -1,11 +1,14 @@
 package io.davit.test;
 
 import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.boot.TargetSource;
 import io.davit.operator.runtime.connection.HttpClients;
+import io.davit.operator.runtime.reconcile.placement.Target;
 import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -26,7 +29,8 @@ record ProcessEnvironment(
         HttpClients localClients,
         ExternalCallInterceptor callInterceptor,
         OperatorClock clock,
-        @Nullable OperatorProxies operatorProxies) {
+        @Nullable OperatorProxies operatorProxies,
+        List<Target> targets) {
 
     /** Routes requests through the proxy, with immediate retries. */
     Config config() {
@@ -57,6 +61,8 @@ record ProcessEnvironment(
         register(beans, ExternalCallInterceptor.class, () -> callInterceptor);
         register(beans, HttpClients.class, () -> HttpClients.localAt(url, localClients));
         register(beans, KubernetesJson.class, application::json).setPrimary(true);
+        TargetSource targetSource = clients -> targets;
+        register(beans, TargetSource.class, () -> targetSource).setPrimary(true);
         if (operatorProxies != null) {
             register(beans, OperatorProxies.class, () -> operatorProxies);
         }

@@ -59,7 +59,7 @@ final class RunRecorder implements RunObserver {
             return;
         }
         if (write.verb().equals("delete")) {
-            history.deleted(write.kind(), itemName(write.namespace(), write.name()));
+            history.deleted(write.kind(), itemName(write.namespace(), write.name()) + Write.suffixFor(write.target()));
             return;
         }
         JsonNode object;
@@ -69,7 +69,7 @@ final class RunRecorder implements RunObserver {
             return; // the client has requested another encoding
         }
         String prefix = object.at("/metadata/generateName").asText();
-        history.written(toItem(object), prefix.isEmpty() ? "" : itemName(write.namespace(), prefix));
+        history.written(toItem(object, write.target()), prefix.isEmpty() ? "" : itemName(write.namespace(), prefix));
     }
 
     @Override
@@ -89,7 +89,7 @@ final class RunRecorder implements RunObserver {
     }
 
     void recordApply(JsonNode object) {
-        history.applied(toItem(object));
+        history.applied(toItem(object, ""));
     }
 
     /** Returns the history up to this final state. */
@@ -110,11 +110,11 @@ final class RunRecorder implements RunObserver {
         }
     }
 
-    private Item toItem(JsonNode object) {
+    private Item toItem(JsonNode object, String target) {
         String name = itemName(
                 object.at("/metadata/namespace").textValue(),
                 object.at("/metadata/name").asText());
-        return Ending.of(List.of(ClusterObject.of(name, object)), namespace)
+        return Ending.of(List.of(ClusterObject.of(name + Write.suffixFor(target), object)), namespace)
                 .items()
                 .getFirst();
     }

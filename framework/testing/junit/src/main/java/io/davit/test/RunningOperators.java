@@ -35,6 +35,10 @@ interface RunningOperators {
 
     void advanceClock(Duration by);
 
+    default TestTargets targets() {
+        return TestTargets.NONE;
+    }
+
     /** Returns empty if the test cannot load saved resources. */
     default Optional<LoadedObjects> loadedObjects() {
         return Optional.empty();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The cluster that all operator tests in this JVM share. It starts with the first test. */
+/** The cluster that all operator tests in this JVM share. It starts with the first test. Targets are further instances. */
 abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedCluster, ExistingCluster, K3sCluster {
 
     private static final Logger LOG = LoggerFactory.getLogger(SharedCluster.class);
@@ -61,7 +61,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
             return new ExistingCluster(settings.kubeconfig(), settings);
         }
         return settings.k3sImageName() == null
-                ? new EmbeddedCluster(settings)
+                ? new EmbeddedCluster(settings, null)
                 : K3sCluster.start(settings.k3sImageName(), settings);
     }
 

@@ -106,7 +106,8 @@ final class SimulatedProcess implements AutoCloseable {
                         clients,
                         faults::call,
                         simulation.clock(),
-                        proxies));
+                        proxies,
+                        List.of()));
         closeActions.push(() -> PreparedProcess.close(context));
         operators = context.getBean(Operators.class);
     }

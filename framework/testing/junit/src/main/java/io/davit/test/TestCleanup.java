@@ -32,6 +32,7 @@ final class TestCleanup {
      */
     @Nullable
     MissingPermissionsError run() {
+        testRun.operators().targets().endOutages();
         List<ObjectRef> created = testRun.appliedObjects().createdNewestFirst();
         deleteObjects(created.stream().filter(ObjectRef::isCustomResource).toList());
         deleteObjects(created.stream()

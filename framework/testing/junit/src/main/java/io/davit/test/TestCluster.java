@@ -126,6 +126,15 @@ public interface TestCluster {
      */
     TestCluster in(String namespace);
 
+    /**
+     * Returns a target of the operators. Its default namespace is the one that holds the objects of this one's resources.
+     *
+     * @throws IllegalArgumentException if the test has no such {@linkplain OperatorTest#targets target}
+     */
+    default TestTarget inTarget(String name) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no targets");
+    }
+
     /** Returns the default namespace. */
     String namespace();
 }

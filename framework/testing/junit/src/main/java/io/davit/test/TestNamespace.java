@@ -71,6 +71,7 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
             testRun.crds().installMissing(kinds.secondaryKinds(), client);
         }
         create(name, client);
+        testRun.operators().targets().createNamespacesFor(name);
         exists = true;
         serviceAccount.grantInNamespace();
         SharedCluster.get().awaitControllers();

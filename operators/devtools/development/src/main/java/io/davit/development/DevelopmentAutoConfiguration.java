@@ -1,5 +1,6 @@
 package io.davit.development;
 
+import io.davit.operator.runtime.boot.TargetProperties;
 import io.fabric8.kubernetes.client.Config;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -33,7 +34,7 @@ import org.springframework.core.env.MapPropertySource;
         matchIfMissing = true)
 @Conditional(OnNoClusterConfiguredCondition.class)
 @ConditionalOnMissingBean(Config.class)
-@EnableConfigurationProperties(DevelopmentProperties.class)
+@EnableConfigurationProperties({DevelopmentProperties.class, TargetProperties.class})
 public final class DevelopmentAutoConfiguration {
 
     @Bean(destroyMethod = "applicationEnded")
@@ -56,6 +57,11 @@ public final class DevelopmentAutoConfiguration {
     @Bean
     Config developmentConfig(DevelopmentServer server) {
         return server.clientConfig();
+    }
+
+    @Bean
+    DevelopmentTargets developmentTargets(TargetProperties properties, DevelopmentServer server) {
+        return new DevelopmentTargets(properties, server);
     }
 
     @Bean

@@ -40,6 +40,7 @@ final class DevelopmentServer {
     private static final Map<Path, DevelopmentServer> RUNNING_SERVERS = new HashMap<>();
 
     private final Path directory;
+    private final int nodeCount;
     private final CompactionSchedule compaction;
     private final DavitServer server;
     private final Kubeconfig kubeconfig;
@@ -50,6 +51,7 @@ final class DevelopmentServer {
 
     private DevelopmentServer(Path directory, DevelopmentProperties properties) {
         this.directory = directory;
+        this.nodeCount = properties.nodes();
         List<Controller> selected = createControllers(properties.nodes());
         // Persisted for the next run, because generating the kubeconfig's key dominates startup time.
         Keyring keyring = Keyring.in(directory.resolve("pki"), HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
@@ -99,6 +101,14 @@ final class DevelopmentServer {
         }
     }
 
+    /** Returns the server that stands in for a target, starting it if necessary. It has no console. */
+    DevelopmentServer getOrStartTarget(String name) {
+        return getOrStart(
+                directory.resolve("targets").resolve(name),
+                new DevelopmentProperties(true, 0, null, nodeCount, false),
+                keepRunningForLiveReload);
+    }
+
     /** Returns a client configuration that tolerates a machine busy with building and starting. */
     Config clientConfig() {
         return new ConfigBuilder(Config.fromKubeconfig(kubeconfig.text()))
@@ -144,7 +154,7 @@ final class DevelopmentServer {
         }
     }
 
-    private Path kubeconfigFile() {
+    Path kubeconfigFile() {
         return directory.resolve("kubeconfig");
     }
 

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.await.Await;
 import io.davit.model.json.Json;
 import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
+import io.davit.operator.runtime.boot.TargetSource;
+import io.davit.operator.runtime.reconcile.placement.Target;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -81,6 +84,32 @@ class DevelopmentAutoConfigurationTest {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(kubeconfig)))
                     .isEqualTo("rw-------");
         });
+    }
+
+    @Test
+    void replacesEachTargetWithAnotherEmbeddedCluster() {
+        contextRunner
+                .withPropertyValues(
+                        "davit.operator.installation=production",
+                        "davit.operator.targets.eu.kubeconfig=" + tempDir.resolve("missing"),
+                        "davit.operator.targets.eu.namespace-prefix=shop-")
+                .run(context -> {
+                    Target eu = context.getBean(TargetSource.class)
+                            .targets(config -> new KubernetesClientBuilder()
+                                    .withConfig(config)
+                                    .build())
+                            .getFirst();
+                    try (KubernetesClient target = eu.clients().get()) {
+                        assertThat(target.namespaces().withName("shop-default").get())
+                                .isNotNull();
+                    }
+                    assertThat(context.getBean(KubernetesClient.class)
+                                    .namespaces()
+                                    .withName("shop-default")
+                                    .get())
+                            .isNull();
+                    assertThat(tempDir.resolve("davit/targets/eu/kubeconfig")).exists();
+                });
     }
 
     @Test

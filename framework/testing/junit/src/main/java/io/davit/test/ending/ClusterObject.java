@@ -45,6 +45,9 @@ public final class ClusterObject {
         // The ciphertext is random, and a crash is meant to use up an attempt of a task.
         fields.keySet()
                 .removeIf(path -> path.startsWith(".metadata.annotations.") && StateAnnotation.isBookkeeping(path));
+        // These digests cover the run's namespace.
+        fields.keySet()
+                .removeIf(path -> path.endsWith("/target-resource-hash") || path.endsWith("/target-owner-digest"));
         fields.keySet().removeIf(path -> path.contains("/StateRecorded].") || path.contains("AttemptFailed]."));
         fields.replaceAll((path, value) ->
                 path.endsWith("Succeeded].message") ? value.replaceFirst("^\\[failed attempts: \\d+] ", "") : value);

@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +40,7 @@ public final class ApiProxy implements AutoCloseable {
     private static final Duration MAX_LATENCY = Duration.ofMillis(100);
 
     private final FaultInjector faults;
-    private final ApiTransport transport = new TimedTransport();
+    private final ApiTransport transport;
     private final HttpEndpoint endpoint;
     private final AtomicInteger inFlightRequestCount = new AtomicInteger();
     private final AtomicBoolean delaysEvents = new AtomicBoolean();
@@ -50,6 +52,7 @@ public final class ApiProxy implements AutoCloseable {
      */
     public ApiProxy(ApiServer server, String testNamespace, FaultPlan plan, RunObserver observer) {
         this.faults = new FaultInjector(server, testNamespace, plan, observer);
+        this.transport = new TimedTransport(faults::serves, faults::send);
         this.endpoint = new HttpEndpoint(transport);
     }
 
@@ -61,6 +64,11 @@ public final class ApiProxy implements AutoCloseable {
     /** Returns the way into this proxy that bypasses the network. Internal API. */
     public ApiTransport transport() {
         return transport;
+    }
+
+    /** Returns the way from the same process to one of its targets. Internal API. */
+    public ApiTransport transportTo(String target, ApiServer server) {
+        return new TimedTransport(server::servesLocally, request -> faults.sendToTarget(target, server, request));
     }
 
     /** Returns the URL that the operator uses as its API server. */
@@ -140,22 +148,30 @@ public final class ApiProxy implements AutoCloseable {
     /** Notes when requests and events pass. */
     private final class TimedTransport implements ApiTransport {
 
+        private final Predicate<String> servedPaths;
+        private final Function<Request, CompletableFuture<Response>> sender;
+
+        TimedTransport(Predicate<String> servedPaths, Function<Request, CompletableFuture<Response>> sender) {
+            this.servedPaths = servedPaths;
+            this.sender = sender;
+        }
+
         @Override
         public boolean serves(String path) {
-            return faults.serves(path);
+            return servedPaths.test(path);
         }
 
         @Override
         public CompletableFuture<Response> send(Request request) {
             if (request.isWatch()) {
-                return faults.send(request)
+                return sender.apply(request)
                         .thenApply(response -> Responses.withBody(
                                 response, Responses.chunks(response).doOnNext(any -> recordActivity())));
             }
             long startTime = System.nanoTime();
             inFlightRequestCount.incrementAndGet();
             try {
-                return faults.send(request);
+                return sender.apply(request);
             } finally {
                 if (faults.openWatches().isSuspended() && delaysEvents.compareAndSet(false, true)) {
                     Thread.startVirtualThread(ApiProxy.this::releaseEventsWhenIdle);

@@ -20,9 +20,22 @@ import reactor.core.publisher.Flux;
  */
 public final class FaultInjector implements ApiTransport, AutoCloseable {
 
-    private final ApiServer server;
+    /** @param target empty for the test's own cluster */
+    private record Route(String target, ApiServer server) {
+
+        /** Names a kind such that the watches of different clusters are not mistaken for each other. */
+        String kindOf(Request request) {
+            ApiPath path = ApiPath.parse(request.path());
+            return (path == null
+                            ? request.path()
+                            : path.apiVersion() + "/"
+                                    + server.kindResolver().kindFor(path.apiVersion(), path.resource()))
+                    + Write.suffixFor(target);
+        }
+    }
+
+    private final Route home;
     private final String testNamespace;
-    private final WriteRequestParser writeParser;
     private final OpenWatches openWatches = new OpenWatches();
     private final CompletableFuture<Response> closed = new CompletableFuture<>();
     private final CompletableFuture<Void> crash = new CompletableFuture<>();
@@ -31,9 +44,8 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
     private volatile boolean crashed;
 
     public FaultInjector(ApiServer server, String testNamespace, FaultPlan plan, RunObserver observer) {
-        this.server = server;
+        this.home = new Route("", server);
         this.testNamespace = testNamespace;
-        this.writeParser = new WriteRequestParser(server.kindResolver(), testNamespace);
         this.plan = plan;
         this.observer = observer;
     }
@@ -110,19 +122,28 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
 
     @Override
     public boolean serves(String path) {
-        return server.servesLocally(path);
+        return home.server().servesLocally(path);
     }
 
     @Override
     public CompletableFuture<Response> send(Request request) {
+        return send(home, request);
+    }
+
+    /** Sends a request of the same process to a target, where it is subject to the same plan. */
+    CompletableFuture<Response> sendToTarget(String name, ApiServer server, Request request) {
+        return send(new Route(name, server), request);
+    }
+
+    private CompletableFuture<Response> send(Route route, Request request) {
         if (crashed) {
             return noResponse();
         }
         if (request.isWatch()) {
-            return openWatches.whenUnblocked().thenCompose(any -> crashed ? noResponse() : watch(request));
+            return openWatches.whenUnblocked().thenCompose(any -> crashed ? noResponse() : watch(route, request));
         }
         try {
-            Response response = exchange(request);
+            Response response = exchange(route, request);
             return crashed ? noResponse() : CompletableFuture.completedFuture(response);
         } catch (IOException | CompletionException e) {
             return CompletableFuture.failedFuture(e);
@@ -135,11 +156,13 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
     }
 
     /** Returns null if the process has crashed. */
-    private @Nullable Response exchange(Request request) throws IOException {
-        UnreadableObject neighbor = findUnreadableObjectFor(request);
+    private @Nullable Response exchange(Route route, Request request) throws IOException {
+        UnreadableObject neighbor = findUnreadableObjectFor(route, request);
         if (neighbor != null && !isCollectionRequest(request)) {
             return Responses.json(200, neighbor.respond(request.body(), testNamespace));
         }
+        WriteRequestParser writeParser =
+                new WriteRequestParser(route.server().kindResolver(), testNamespace, route.target());
         Write write = writeParser.parse(
                 request.method(), URI.create(request.target()), request.header("Content-Type"), request.body());
         Fault fault = write == null ? null : plan.onWrite(write);
@@ -150,11 +173,11 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
                     write
                             + " cannot be fulfilled: the object has been modified; please apply your changes to the latest version and try again");
         }
-        injectBefore(request, fault);
+        injectBefore(route, request, fault);
         if (crashed) {
             return null;
         }
-        Response response = server.send(request).join();
+        Response response = route.server().send(request).join();
         byte[] body = Responses.read(response);
         if (write != null && response.code() < 300) {
             Write created = writeParser.withCreatedName(write, body);
@@ -172,19 +195,19 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
                 Flux.just(neighbor != null && isList ? neighbor.addToListResponse(body, testNamespace) : body));
     }
 
-    private void injectBefore(Request request, @Nullable Fault fault) {
+    private void injectBefore(Route route, Request request, @Nullable Fault fault) {
         switch (fault) {
             case DEATH_BEFORE -> crash();
             case ENDED_WATCHES -> openWatches.closeAll();
-            case LATE_WATCH -> openWatches.delayEvents(kindOf(request));
+            case LATE_WATCH -> openWatches.delayEvents(route.kindOf(request));
             case EXPIRED_WATCHES -> openWatches.expire();
             case null, default -> {}
         }
     }
 
-    private CompletableFuture<Response> watch(Request request) {
+    private CompletableFuture<Response> watch(Route route, Request request) {
         OpenWatches.Scope scope = new OpenWatches.Scope(
-                kindOf(request),
+                route.kindOf(request),
                 request.path(),
                 request.parameter("labelSelector") + request.parameter("fieldSelector"));
         if (openWatches.takeExpiry(scope)) {
@@ -192,8 +215,8 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
         }
         String version = request.parameter("resourceVersion");
         long since = version.matches("\\d{1,18}") ? Long.parseLong(version) : 0;
-        UnreadableObject neighbor = findUnreadableObjectFor(request);
-        return server.send(request).thenApply(response -> {
+        UnreadableObject neighbor = findUnreadableObjectFor(route, request);
+        return route.server().send(request).thenApply(response -> {
             if (response.code() != 200) {
                 return response;
             }
@@ -208,12 +231,12 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
     }
 
     /** The unreadable object of this run, if the request concerns it. */
-    private @Nullable UnreadableObject findUnreadableObjectFor(Request request) {
+    private @Nullable UnreadableObject findUnreadableObjectFor(Route route, Request request) {
         UnreadableObject neighbor = plan.unreadableObject();
         return neighbor != null
                         && ApiPath.parse(request.path()) instanceof ApiPath path
                         && requestsFullObjects(request)
-                        && neighbor.matchesRequest(path, kindOf(request), testNamespace)
+                        && neighbor.matchesRequest(path, route.kindOf(request), testNamespace)
                 ? neighbor
                 : null;
     }
@@ -231,13 +254,6 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
     private static boolean isCollectionRequest(Request request) {
         return ApiPath.parse(request.path()) instanceof ApiPath path
                 && path.name().isEmpty();
-    }
-
-    private String kindOf(Request request) {
-        ApiPath path = ApiPath.parse(request.path());
-        return path == null
-                ? request.path()
-                : path.apiVersion() + "/" + server.kindResolver().kindFor(path.apiVersion(), path.resource());
     }
 
     private void crash() {

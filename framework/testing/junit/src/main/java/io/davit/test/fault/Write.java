@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param part the subresource, such as {@code status}, or empty for the object itself
  * @param namespace {@link #HOME} for the run's namespace, or null for cluster-scoped kinds
  * @param name ends with {@link #ANY_NAME} if the rest is generated
+ * @param target the name of the target, or empty for the test's own cluster
  */
 public record Write(
         String verb,
@@ -17,7 +18,8 @@ public record Write(
         String apiVersion,
         String kind,
         @Nullable String namespace,
-        String name) {
+        String name,
+        String target) {
 
     /** The placeholder for the run's namespace. */
     public static final String HOME = "~";
@@ -25,6 +27,15 @@ public record Write(
     static final String ANY_NAME = "*";
 
     private static final String EXTERNAL_CALL_VERB = "call";
+
+    public Write(String verb, String part, String apiVersion, String kind, @Nullable String namespace, String name) {
+        this(verb, part, apiVersion, kind, namespace, name, "");
+    }
+
+    /** Returns the words that follow the name of an object in this target. */
+    public static String suffixFor(String target) {
+        return target.isEmpty() ? "" : " in target " + target;
+    }
 
     /** @param runNamespace the run's namespace */
     static Write forExternalCall(String method, Key resource, String runNamespace) {
@@ -45,7 +56,7 @@ public record Write(
 
     /** Returns this write with a wildcard name, for names that are random. */
     Write withAnyName() {
-        return new Write(verb, part, apiVersion, kind, namespace, ANY_NAME);
+        return new Write(verb, part, apiVersion, kind, namespace, ANY_NAME, target);
     }
 
     /** Returns whether the write can create an object. */
@@ -63,6 +74,6 @@ public record Write(
     public String toString() {
         String location = namespace == null || namespace.equals(HOME) ? "" : namespace + "/";
         return verb + " " + (part.isEmpty() ? "" : part + " of ") + kind
-                + (name.equals(ANY_NAME) ? "" : " " + location + name);
+                + (name.equals(ANY_NAME) ? "" : " " + location + name) + suffixFor(target);
     }
 }

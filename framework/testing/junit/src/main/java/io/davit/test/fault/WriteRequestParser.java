@@ -18,9 +18,14 @@ final class WriteRequestParser {
 
     private final KindResolver kindResolver;
     private final String testNamespace;
+    private final String target;
 
-    /** @param testNamespace the run's namespace */
-    WriteRequestParser(KindResolver kindResolver, String testNamespace) {
+    /**
+     * @param testNamespace the run's namespace
+     * @param target empty for the test's own cluster
+     */
+    WriteRequestParser(KindResolver kindResolver, String testNamespace, String target) {
+        this.target = target;
         this.kindResolver = kindResolver;
         this.testNamespace = testNamespace;
     }
@@ -48,7 +53,8 @@ final class WriteRequestParser {
                 path.apiVersion(),
                 kind,
                 path.namespace() == null ? null : normalizeName(path.namespace()),
-                normalizeName(name));
+                normalizeName(name),
+                target);
     }
 
     /** Returns the write with the object name from the response. */
@@ -62,7 +68,8 @@ final class WriteRequestParser {
                 write.apiVersion(),
                 write.kind(),
                 write.namespace(),
-                normalizeName(parseName(response)));
+                normalizeName(parseName(response)),
+                target);
     }
 
     private static String toVerb(String method, @Nullable String contentType) {

@@ -10,10 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.DigestUtils;
 
 /** The targets in the properties. Their files are read only to connect, so that a missing one prevents no start. */
-record ConfiguredTargets(TargetProperties properties) implements TargetSource {
+record ConfiguredTargets(TargetProperties properties, ConfigurableEnvironment environment) implements TargetSource {
 
     @Override
     public List<Target> targets(Function<Config, KubernetesClient> clients) {
@@ -27,6 +28,7 @@ record ConfiguredTargets(TargetProperties properties) implements TargetSource {
         return new Target(
                 new Location.InTarget(name, properties.installation(), cluster.namespaces(), cluster.namespacePrefix()),
                 () -> {
+                    requireSelectedIfTesting(name);
                     Config config = kubeconfig == null
                             ? serviceAccountConfig()
                             : ClusterConfigs.fromKubeconfig(kubeconfig, cluster.context());
@@ -34,8 +36,24 @@ record ConfiguredTargets(TargetProperties properties) implements TargetSource {
                     config.setRequestRetryBackoffLimit(1);
                     return clients.apply(config);
                 },
-                () -> DigestUtils.md5DigestAsHex(read(
-                        kubeconfig == null ? Path.of(Config.KUBERNETES_SERVICE_ACCOUNT_CA_CRT_PATH) : kubeconfig)));
+                () -> {
+                    requireSelectedIfTesting(name);
+                    return DigestUtils.md5DigestAsHex(read(
+                            kubeconfig == null ? Path.of(Config.KUBERNETES_SERVICE_ACCOUNT_CA_CRT_PATH) : kubeconfig));
+                });
+    }
+
+    /** The application's files and variables may name a production cluster. */
+    private void requireSelectedIfTesting(String name) {
+        String property = "davit.operator.targets." + name + ".kubeconfig";
+        if (OperatorMode.isTest(environment)
+                && !OperatorMode.testProperties(environment)
+                        .bind(property, String.class)
+                        .isBound()) {
+            throw new IllegalStateException(
+                    "a test does not connect to it; use @OperatorTest, or set %s in the test's properties"
+                            .formatted(property));
+        }
     }
 
     /** fabric8's own discovery would prefer a kubeconfig, which may be that of the resources' cluster. */

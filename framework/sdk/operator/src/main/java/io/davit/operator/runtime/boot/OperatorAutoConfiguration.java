@@ -301,7 +301,7 @@ public final class OperatorAutoConfiguration {
             StorageMigrationProperties migration,
             Conversions conversions,
             ResourceLoader resources,
-            Environment environment)
+            ConfigurableEnvironment environment)
             throws IOException {
 
         Map<OperatorPlan, Object> operators = readPlans(beans.getBeansWithAnnotation(Operator.class), environment);
@@ -335,7 +335,7 @@ public final class OperatorAutoConfiguration {
                         new ObjectSettings(
                                 HomeCluster.DEFAULT,
                                 beans.getBeanProvider(TargetSource.class)
-                                        .getIfAvailable(() -> new ConfiguredTargets(targets))
+                                        .getIfAvailable(() -> new ConfiguredTargets(targets, environment))
                                         .targets(clients::createClient),
                                 beans.getBeanProvider(CommonMetadata.class).getIfAvailable())),
                 beans.getBeanProvider(OwnServer.class).stream().findFirst(),

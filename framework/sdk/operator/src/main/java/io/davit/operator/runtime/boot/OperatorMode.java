@@ -34,7 +34,7 @@ public enum OperatorMode {
 
     static OperatorMode of(
             OperatorProperties properties, ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
-        if (environment.getProperty(TEST_MARKER_PROPERTY, Boolean.class, false)
+        if (isTest(environment)
                 && beans.getBeanNamesForType(OwnServer.class, true, false).length == 0
                 && !testSelectsCluster(environment)
                 && !testDefinesConfig(beans)) {
@@ -47,10 +47,19 @@ public enum OperatorMode {
         return properties.enabled() ? ENABLED : DISABLED;
     }
 
-    private static boolean testSelectsCluster(ConfigurableEnvironment environment) {
-        Binder test = new Binder(ConfigurationPropertySources.from(environment.getPropertySources().stream()
+    static boolean isTest(ConfigurableEnvironment environment) {
+        return environment.getProperty(TEST_MARKER_PROPERTY, Boolean.class, false);
+    }
+
+    /** Returns the properties that the test itself has set. */
+    static Binder testProperties(ConfigurableEnvironment environment) {
+        return new Binder(ConfigurationPropertySources.from(environment.getPropertySources().stream()
                 .filter(source -> TEST_PROPERTY_SOURCE_NAMES.contains(source.getName()))
                 .toList()));
+    }
+
+    private static boolean testSelectsCluster(ConfigurableEnvironment environment) {
+        Binder test = testProperties(environment);
         return test.bind("davit.operator.enabled", String.class)
                         .orElseGet(String::new)
                         .equals("true")

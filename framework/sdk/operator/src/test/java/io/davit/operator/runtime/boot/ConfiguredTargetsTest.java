@@ -1,0 +1,58 @@
+package io.davit.operator.runtime.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.operator.runtime.reconcile.placement.Target;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+
+/** A {@code @SpringBootTest} connects only to the targets that it has configured itself. */
+class ConfiguredTargetsTest {
+
+    @TempDir
+    Path directory;
+
+    private Target targetFrom(String propertySource) throws IOException {
+        StandardEnvironment environment = new StandardEnvironment();
+        environment
+                .getPropertySources()
+                .addFirst(new MapPropertySource(
+                        propertySource,
+                        Map.of(
+                                "org.springframework.boot.test.context.SpringBootTestContextBootstrapper",
+                                true,
+                                "davit.operator.installation",
+                                "production",
+                                "davit.operator.targets.eu.kubeconfig",
+                                Files.createFile(directory.resolve("eu")).toString(),
+                                "davit.operator.targets.eu.namespaces",
+                                "red")));
+        TargetProperties properties = Binder.get(environment).bindOrCreate("davit.operator", TargetProperties.class);
+        return new ConfiguredTargets(properties, environment)
+                .targets(config -> {
+                    throw new AssertionError("a client was created");
+                })
+                .getFirst();
+    }
+
+    @Test
+    void refusesATargetFromTheApplicationsFiles() throws IOException {
+        Target target = targetFrom("application.properties");
+
+        assertThatThrownBy(target.configVersion()::get).hasMessageContaining("a test does not connect");
+        assertThatThrownBy(target.clients()::get).hasMessageContaining("a test does not connect");
+    }
+
+    @Test
+    void readsTheKubeconfigThatTheTestHasSet() throws IOException {
+        assertThat(targetFrom("Inlined Test Properties").configVersion().get()).isNotEmpty();
+    }
+}

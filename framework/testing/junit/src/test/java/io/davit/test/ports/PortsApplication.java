@@ -1,0 +1,6 @@
+package io.davit.test.ports;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class PortsApplication {}
