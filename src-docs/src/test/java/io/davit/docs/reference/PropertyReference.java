@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
@@ -22,19 +23,22 @@ final class PropertyReference {
         for (SourceFile source : sources) {
             source.topLevelType()
                     .forEach(type -> SourceFile.findAnnotationArguments(type.getModifiers(), "ConfigurationProperties")
-                            .ifPresent(prefix -> sections.put(
+                            .ifPresent(prefix -> sections.merge(
                                     prefix,
-                                    "## " + prefix + "\n\n" + Markdown.fromJavadoc(source.javadoc(type)) + "\n\n"
+                                    Markdown.fromJavadoc(source.javadoc(type)) + "\n\n"
                                             + MarkdownText.table(
                                                     List.of(
                                                             MarkdownText.code(prefix + "."),
                                                             "Type",
                                                             "Default",
                                                             "Meaning"),
-                                                    propertyRows(source, type, "")))));
+                                                    propertyRows(source, type, "")),
+                                    String::concat)));
         }
         return "Set them as any property of Spring Boot: in `application.properties`, as environment variables, or under `configuration` in a chart's values.\n\n"
-                + String.join("", sections.values());
+                + sections.entrySet().stream()
+                        .map(each -> "## " + each.getKey() + "\n\n" + each.getValue())
+                        .collect(Collectors.joining());
     }
 
     private static Stream<List<String>> propertyRows(SourceFile source, ClassTree record, String prefix) {

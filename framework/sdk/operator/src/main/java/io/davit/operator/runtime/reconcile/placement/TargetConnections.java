@@ -19,7 +19,7 @@ public final class TargetConnections implements AutoCloseable {
 
     private final Map<String, TargetConnection> connectionsByName = new TreeMap<>();
     private final String operatorName;
-    private @Nullable Gauges gauges;
+    private @Nullable Gauges registered;
 
     public TargetConnections(List<Target> targets, TargetRuntime runtime) {
         this.operatorName = runtime.plan().name();
@@ -35,23 +35,23 @@ public final class TargetConnections implements AutoCloseable {
     }
 
     public void registerMeters(Telemetry telemetry) {
-        Gauges registered = new Gauges(telemetry);
+        Gauges gauges = new Gauges(telemetry);
         for (TargetConnection connection : all()) {
             Tags tags = Tags.of("controller", operatorName, "target", connection.name());
-            registered.register(
+            gauges.register(
                     "davit.operator.target.available",
                     "Whether the operator's caches of a target are current",
                     tags,
                     connection,
                     each -> each.availability() instanceof Availability.Available ? 1 : 0);
-            registered.register(
+            gauges.register(
                     "davit.operator.target.unknown.objects",
                     "The number of objects in a target whose resource is unknown",
                     tags,
                     connection.unknownObjects(),
                     UnknownObjects::count);
         }
-        gauges = registered;
+        registered = gauges;
     }
 
     Collection<TargetConnection> all() {
@@ -108,8 +108,8 @@ public final class TargetConnections implements AutoCloseable {
     @Override
     public void close() {
         all().forEach(TargetConnection::close);
-        if (gauges != null) {
-            gauges.close();
+        if (registered != null) {
+            registered.close();
         }
     }
 }
