@@ -42,6 +42,7 @@ public final class ExternalMethod {
         ExternalPhase.Inputs inputs = calls.inputsOf(arguments, result);
         Transition transition = transitions.next(phase, facts(arguments, inputs, now));
         StepOutcome outcome = enter(transition);
+        postponed &= transition.command() == ExternalTransitions.Command.START;
         return switch (transition.command()) {
             case NONE -> outcome;
             case INTERRUPT -> {
@@ -101,6 +102,11 @@ public final class ExternalMethod {
 
     void trigger() {
         phase = transitions.trigger(phase);
+    }
+
+    /** Returns whether a call is due, and waits for a slot. */
+    public boolean isPostponed() {
+        return postponed;
     }
 
     public ExternalPhase phase() {

@@ -191,7 +191,8 @@ public record CleanupArguments(
             Step step = arguments.step();
             ExternalMethod method = state.methodFor(step);
             StepOutcome outcome = method.run(arguments, scope.now());
-            if (outcome.result() instanceof StepResult.Present || rules.isRepetitionFutile(method.phase())) {
+            if (outcome.result() instanceof StepResult.Present
+                    || (!method.isPostponed() && rules.isRepetitionFutile(method.phase()))) {
                 return found(lastResult(step)).after(outcome.report().withoutProblems());
             }
             return unknown(step, outcome.report());

@@ -7,12 +7,14 @@ import io.davit.operator.External;
 import io.davit.operator.Operator;
 import io.davit.operator.Progress;
 import io.davit.operator.Resources;
+import io.davit.operator.Stalled;
 import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.reconcile.Site;
 import io.davit.operator.runtime.reconcile.SteppedOperator;
 import io.davit.operator.runtime.reconcile.TestNamespace;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +55,25 @@ class WaitingCallsTest {
         @External(keep = true, timeout = "1m")
         void open(Site site, Progress<Void> progress) throws InterruptedException {
             new Accounts().open(site, progress);
+        }
+    }
+
+    @Operator(name = "sites")
+    final class Picky {
+        volatile boolean rejecting = true;
+
+        @External
+        String id(Site site) throws InterruptedException {
+            new Accounts().open(site, ignored -> {});
+            if (rejecting) {
+                throw new Stalled("Rejected", "the service rejects the plan");
+            }
+            return "account-1";
+        }
+
+        @Cleanup
+        void close(Site site, Optional<String> id) {
+            log.add("close " + id.orElse("nothing"));
         }
     }
 
@@ -118,6 +139,26 @@ class WaitingCallsTest {
 
         TestServer.await("the resync", () -> log.contains("open resynced"));
         assertThat(log).containsExactly("open slow", "open edited", "close deleted", "open resynced");
+    }
+
+    @Test
+    void cleanupWaitsForTheRepetitionOfACallThatHasStalled() {
+        Picky picky = new Picky();
+        operator.start(picky);
+        namespace.createSite("a", 1);
+        operator.reconcile("a");
+        operator.awaitCalls();
+        operator.reconcile("a");
+        picky.rejecting = false;
+        occupySlot();
+
+        namespace.delete(Site.class, "a");
+        operator.reconcile("a");
+        operator.startQueue();
+        response.countDown();
+
+        TestServer.await("the deletion", () -> !namespace.names(Site.class).contains("a"));
+        assertThat(log).containsExactly("open slow", "open a", "close account-1");
     }
 
     @Test
