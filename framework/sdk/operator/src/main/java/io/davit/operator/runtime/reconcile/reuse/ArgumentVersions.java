@@ -40,6 +40,7 @@ final class ArgumentVersions {
         return switch (input) {
             case Input.Resource ignored -> OptionalLong.of(0);
             case Input.EventRecorderInput ignored -> OptionalLong.of(0);
+            case Input.HomeClusterInput ignored -> OptionalLong.of(0);
             case Input.Previous ignored -> versionOfObjects(value);
             case Input.Result result ->
                 switch (plan.step(result.stepName()).role()) {

@@ -157,7 +157,7 @@ class WaitingCallsTest {
         operator.startQueue();
         response.countDown();
 
-        TestServer.await("the deletion", () -> !namespace.names(Site.class).contains("a"));
+        TestServer.await("the cleanup", () -> log.getLast().startsWith("close"));
         assertThat(log).containsExactly("open slow", "open a", "close account-1");
     }
 
