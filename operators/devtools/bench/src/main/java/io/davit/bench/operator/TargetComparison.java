@@ -2,6 +2,7 @@ package io.davit.bench.operator;
 
 import io.davit.model.internal.Benchmarks;
 import io.davit.operator.Desired;
+import io.davit.operator.HomeCluster;
 import io.davit.operator.Operator;
 import io.davit.operator.TargetCluster;
 import io.davit.operator.runtime.apply.Location;
@@ -73,7 +74,10 @@ final class TargetComparison {
             try (OperatorCluster home =
                             BenchmarkedOperator.startAnnotated(config, HOME, new Parcels(), ObjectSettings.NONE);
                     OperatorCluster placed = BenchmarkedOperator.startAnnotated(
-                            config, PLACED, new PlacedParcels(), new ObjectSettings(List.of(target), null))) {
+                            config,
+                            PLACED,
+                            new PlacedParcels(),
+                            new ObjectSettings(HomeCluster.DEFAULT, List.of(target), null))) {
                 double[] inTarget = new double[ROUNDS];
                 double[] atHome = new double[ROUNDS];
                 for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
