@@ -18,7 +18,7 @@ public final class TextTable {
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();
-        int[] widths = IntStream.range(0, rows.getFirst().size())
+        int[] widths = IntStream.range(0, rows.isEmpty() ? 0 : rows.getFirst().size())
                 .map(this::columnWidth)
                 .toArray();
         for (List<String> line : rows) {

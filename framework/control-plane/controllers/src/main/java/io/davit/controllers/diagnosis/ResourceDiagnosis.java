@@ -162,7 +162,7 @@ public final class ResourceDiagnosis {
                 .distinct()
                 .forEach(each -> {
                     if (!each.problem().isEmpty()) {
-                        table.add(List.of(each.target(), "unknown: " + each.problem()));
+                        table.add(List.of(each.target(), "all objects", "unknown: " + each.problem()));
                     }
                     each.statesByObject().forEach((object, state) -> table.add(List.of(each.target(), object, state)));
                 });
