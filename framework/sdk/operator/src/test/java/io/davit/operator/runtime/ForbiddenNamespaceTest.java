@@ -159,6 +159,27 @@ class ForbiddenNamespaceTest {
     }
 
     @Test
+    void doesNotWaitForAForbiddenWatchToReportAWrite() {
+        grantAllVerbs("default", "*");
+        createItemInOtherNamespace();
+        try (var application = startApplication()) {
+            Operators operators = application.getBean(Operators.class);
+            TestServer.await("quiet", operators::isIdle);
+            var cache = operators.clusters().getFirst().operators().getFirst().resources();
+            Item written = server.client()
+                    .resources(Item.class)
+                    .inNamespace(OTHER_NAMESPACE)
+                    .withName("other")
+                    .require();
+
+            cache.wrote(written);
+
+            assertThat(cache.get(Key.of(written))).isPresent();
+            assertThat(cache.isCaughtUp()).isTrue();
+        }
+    }
+
+    @Test
     void suspendsOnlyForbiddenNamespacesUntilAccessIsGranted() {
         grantAllVerbs("default", "*");
         grantAllVerbs(OTHER_NAMESPACE, "items", "items/status", "items/finalizers", "configmaps");

@@ -243,9 +243,12 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
         }
     }
 
-    /** Returns whether the watch has reported all of this controller's writes. */
+    /** Returns whether the watch has reported all of this controller's writes, except where it is forbidden. */
     public boolean isCaughtUp() {
-        return recentWrites.unobservedWrites().findAny().isEmpty();
+        return recentWrites
+                .unobservedWrites()
+                .allMatch(object ->
+                        sharedInformer.isForbidden(object.getMetadata().getNamespace()));
     }
 
     @Override
