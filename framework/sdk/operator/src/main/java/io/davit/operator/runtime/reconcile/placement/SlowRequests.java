@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.placement;
 
+import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.workqueue.WorkerPool;
 import java.io.IOException;
 import java.time.Duration;
@@ -8,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Keeps the requests to a target that hangs from using up the workers. */
@@ -16,6 +16,7 @@ final class SlowRequests {
 
     private static final Duration THRESHOLD = Duration.ofSeconds(1);
 
+    private final Platform platform;
     private final WorkerPool workers;
     private final Runnable listener;
     private final Semaphore extraWorkers;
@@ -23,7 +24,8 @@ final class SlowRequests {
     private volatile boolean aborted;
 
     /** @param listener called when a request has become slow */
-    SlowRequests(WorkerPool workers, Runnable listener) {
+    SlowRequests(Platform platform, WorkerPool workers, Runnable listener) {
+        this.platform = platform;
         this.workers = workers;
         this.listener = listener;
         this.extraWorkers = new Semaphore(workers.maxWorkers());
@@ -32,11 +34,10 @@ final class SlowRequests {
     /** Waits for a response. If it is slow, another worker takes this one's place meanwhile. */
     <T> T await(CompletableFuture<T> response, Duration timeout)
             throws InterruptedException, ExecutionException, TimeoutException {
-        try {
-            return response.get(THRESHOLD.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException slow) {
-            listener.run();
+        if (response.isDone() || platform.await(response, THRESHOLD)) {
+            return response.get();
         }
+        listener.run();
         int extra = extraWorkers.tryAcquire() ? 1 : 0;
         workers.addExtraWorkers(extra);
         pending.add(response);
@@ -44,7 +45,10 @@ final class SlowRequests {
             if (aborted) {
                 abortAll();
             }
-            return response.get(timeout.minus(THRESHOLD).toMillis(), TimeUnit.MILLISECONDS);
+            if (!platform.await(response, timeout.minus(THRESHOLD))) {
+                throw new TimeoutException();
+            }
+            return response.get();
         } finally {
             pending.remove(response);
             workers.addExtraWorkers(-extra);

@@ -62,7 +62,7 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
         this.client = client;
         this.probe = runtime.home().forCluster(client, PROBE_TIMEOUT, RequestSupervisor.NONE);
         this.clusterId = fetchClusterId(probe);
-        this.slowRequests = new SlowRequests(runtime.workers(), () -> {
+        this.slowRequests = new SlowRequests(probe.platform(), runtime.workers(), () -> {
             suspect = true;
             onSlowRequest.run();
         });
