@@ -137,6 +137,7 @@ record ObjectSteps(
     void forget(Key resource) {
         home().related().releaseReferences(resource);
         placements.connections().forget(resource);
+        placements.annotation().forget(resource);
         partial.forget(resource);
     }
 }

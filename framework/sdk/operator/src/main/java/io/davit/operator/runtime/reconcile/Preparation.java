@@ -3,10 +3,12 @@ package io.davit.operator.runtime.reconcile;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
+import io.davit.operator.runtime.apply.TargetOwnershipMetadata;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.external.ExternalState;
 import io.davit.operator.runtime.reconcile.external.StateRules;
 import io.davit.operator.runtime.reconcile.finalization.Finalizer;
+import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.DeletionPolicy;
 import io.davit.operator.runtime.reconcile.step.Failure;
@@ -37,7 +39,7 @@ record Preparation(OperatorPlan plan, SpecChecks checks, Finalizer finalizer, Ba
             state.load(resource.get());
             if (plan.needsFinalizer()
                     && !finalizer.isPresentOn(resource.get())
-                    && StateRules.mayHaveWork(state.store().state())) {
+                    && (StateRules.mayHaveWork(state.store().state()) || hasTarget(resource.get()))) {
                 add(finalizer, resource, state); // a replacement has removed it, and its spec may be rejected
             }
             switch (checks.evaluate(resource.get())) {
@@ -69,6 +71,11 @@ record Preparation(OperatorPlan plan, SpecChecks checks, Finalizer finalizer, Ba
                         ? Specs.withSpec(resource.get(), custom.getSpec(), "defaults")
                         : resource.get(),
                 Report.of(states.acceptedSpec().store(resource.get(), now)));
+    }
+
+    private boolean hasTarget(HasMetadata resource) {
+        return Annotations.get(resource, plan.name() + TargetOwnershipMetadata.PLACEMENTS_SUFFIX)
+                .isPresent();
     }
 
     /** The checks run again, because they may have rejected something other than the spec. */

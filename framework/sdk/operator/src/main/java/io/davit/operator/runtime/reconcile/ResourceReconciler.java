@@ -140,6 +140,7 @@ record ResourceReconciler(
         ResourceState state = states.getOrCreate(Key.of(resource));
         CurrentResource current = track(resource, methods);
         state.markWatched();
+        objects.placements().annotation().restoreIfDropped(current);
         if (!resource.isMarkedForDeletion()) {
             installation.adopt(current);
         }

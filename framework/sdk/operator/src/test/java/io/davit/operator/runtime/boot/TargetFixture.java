@@ -150,6 +150,11 @@ abstract class TargetFixture {
         patch(name, "{'metadata': {'annotations': {'%s': '%s'}}}".formatted(annotation, value));
     }
 
+    /** Drops the annotations and the finalizers as {@code kubectl replace} does, and changes the spec. */
+    void replace(String name, String spec) {
+        patch(name, "{'metadata': {'annotations': null, 'finalizers': null}, 'spec': %s}".formatted(spec));
+    }
+
     /** Removes a resource as the loss of the store would, and returns it. */
     Site lose(String name) {
         Site lost = site(name).require();

@@ -44,6 +44,25 @@ class TargetOutageTest extends TargetFixture {
         assertThat(Arrays.asList(textOf(eu, "a"), textOf(eu, "b"))).containsExactly(null, "first");
     }
 
+    @Test
+    void remembersATargetThroughAReplaceDuringItsOutage() {
+        start(Sites.class);
+        createReady("a", "eu");
+        stop();
+        eu.setMode(TestTarget.Mode.CLOSING_CONNECTIONS);
+        start(Sites.class);
+        awaitCondition("a", "TargetUnavailable");
+
+        replace("a", "{'note': 'us'}");
+
+        awaitCondition("a", "TargetChanged", "the objects are in the target eu");
+        site("a").delete();
+        awaitCondition("a", "the target eu is unavailable", "davit.io/deletion-policy=Retain");
+        eu.setMode(TestTarget.Mode.WORKING);
+        awaitDeleted("a");
+        assertThat(textOf(eu, "a")).isNull();
+    }
+
     /** A request that kept the only worker until its timeout would fail this test. */
     @Test
     void keepsNoWorkerForATargetThatHangs() {

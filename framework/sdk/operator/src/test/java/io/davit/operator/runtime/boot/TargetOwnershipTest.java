@@ -2,10 +2,12 @@ package io.davit.operator.runtime.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.operator.Check;
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
 import io.davit.operator.Ref;
 import io.davit.operator.Related;
+import io.davit.operator.Stalled;
 import io.davit.operator.TargetCluster;
 import io.davit.operator.Template;
 import io.davit.operator.runtime.TestServer;
@@ -151,10 +153,65 @@ class TargetOwnershipTest extends TargetFixture {
         start(Sites.class);
         createReady("a", "eu");
 
-        patch("a", "{'metadata': {'annotations': null, 'finalizers': null}, 'spec': {'note': 'us'}}");
+        stop();
+        replace("a", "{'note': 'mars'}");
+        start(Sites.class);
+        awaitIdle();
+
+        patch("a", "{'spec': {'note': 'us'}}");
 
         awaitCondition("a", "TargetChanged", "the objects are in the target eu");
         assertThat(textOf(us, "a")).isNull();
+    }
+
+    @Test
+    void keepsTheObjectsOfARestoredResourceThroughAReplace() {
+        start(Sites.class);
+        createReady("a", "eu");
+        stop();
+        restore(lose("a"));
+        start(Sites.class);
+        awaitReady("a");
+
+        replace("a", "{'image': 'second'}");
+
+        awaitReady("a");
+        assertThat(textOf(eu, "a")).isEqualTo("second");
+    }
+
+    @Operator
+    static class Checked {
+
+        @Check
+        void check(Site site) {
+            if (site.getSpec().replicas() == 0) {
+                throw new Stalled("NoReplicas", "a site needs a replica");
+            }
+        }
+
+        @TargetCluster
+        String region(Site site) {
+            return site.getSpec().note();
+        }
+
+        @Desired(in = "region")
+        ConfigMap page(Site site) {
+            return pageOf(site.getSpec().image());
+        }
+    }
+
+    @Test
+    void deletesItsObjectsAfterAReplaceWithARejectedSpec() {
+        start(Checked.class);
+        createReady("a", "eu");
+        replace("a", "{'replicas': 0}");
+        awaitCondition("a", "NoReplicas");
+        assertThat(textOf(eu, "a")).isEqualTo("first");
+
+        site("a").delete();
+
+        awaitDeleted("a");
+        assertThat(textOf(eu, "a")).isNull();
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Stalled;
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.StaleObjectException;
@@ -18,6 +19,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.util.ConcurrentLruCache;
 
 /** The annotation {@code <operator>/target-placements}: the placement of each {@code @TargetCluster} method by its name. */
@@ -29,6 +31,10 @@ public final class PlacementAnnotation {
     /** All resources in one target have the same value. */
     private static final int CACHED_VALUES = 128;
 
+    /** The annotations that a resource had when they were last valid. */
+    private record Recorded(String uid, Map<String, Placement> placements, String ownerId) {}
+
+    private final Map<Key, Recorded> recordedByResource = new ConcurrentHashMap<>();
     private final String operatorName;
     private final String key;
     private final ApiClient api;
@@ -65,11 +71,46 @@ public final class PlacementAnnotation {
 
     /** Returns the annotations that record the placements and the resource's owner ID. */
     Map<String, String> format(HasMetadata resource, Map<String, Placement> placements) {
+        return format(placements, TargetOwnershipMetadata.ownerIdOf(operatorName, resource));
+    }
+
+    private Map<String, String> format(Map<String, Placement> placements, String ownerId) {
         return new TreeMap<>(Map.of(
                 key,
                 MAPPER.valueToTree(placements).toString(),
                 operatorName + TargetOwnershipMetadata.OWNER_ID_SUFFIX,
-                TargetOwnershipMetadata.ownerIdOf(operatorName, resource)));
+                ownerId));
+    }
+
+    /**
+     * Writes the annotations again if {@code kubectl replace} has dropped them. The objects cannot tell where they are
+     * while their target is unavailable, and a restored resource has no other proof that they are its own.
+     */
+    public void restoreIfDropped(CurrentResource resource) {
+        HasMetadata current = resource.get();
+        if (Annotations.get(current, key).isPresent()) {
+            remember(current);
+        } else if (recordedByResource.get(Key.of(current)) instanceof Recorded last
+                && last.uid().equals(current.getMetadata().getUid())) {
+            write(resource, format(last.placements(), last.ownerId()));
+        }
+    }
+
+    private void remember(HasMetadata resource) {
+        try {
+            Map<String, Placement> placements = read(resource);
+            if (!placements.isEmpty()) {
+                String ownerId = TargetOwnershipMetadata.ownerIdOf(operatorName, resource);
+                recordedByResource.put(
+                        Key.of(resource), new Recorded(resource.getMetadata().getUid(), placements, ownerId));
+            }
+        } catch (Stalled invalid) {
+            // The reconciliation reports it, and its removal brings the last valid value back.
+        }
+    }
+
+    public void forget(Key resource) {
+        recordedByResource.remove(resource);
     }
 
     /** Adds the annotations to exactly this version of the resource. */
@@ -81,6 +122,7 @@ public final class PlacementAnnotation {
                 .set("annotations", api.valueTree(annotations));
         try {
             resource.wrote(api.merge(Kind.of(current), current.getMetadata(), patch, operatorName));
+            remember(resource.get());
         } catch (KubernetesClientException e) {
             throw e.getCode() == 404 || e.getCode() == 409 ? new StaleObjectException(Kind.describe(current)) : e;
         }
