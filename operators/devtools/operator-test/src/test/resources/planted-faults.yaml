@@ -312,3 +312,19 @@
   file: reconcile/disruption/DisruptionPlanner
   correct: "&& last.provenRevision() == null"
   faulty: ""
+- name: unavailable-target-is-empty
+  file: reconcile/placement/Pruners
+  correct: "failure.report().withProblems(List.of(failure.problem().withMessage(message)))"
+  faulty: "Report.EMPTY"
+- name: label-in-target-is-proof
+  file: reconcile/placement/TargetSession
+  correct: "!metadata().isTrusted(object, resource)"
+  faulty: "resource == null"
+- name: forbidden-namespace-is-available
+  file: reconcile/placement/TargetConnection
+  correct: "return forbidden.isEmpty()"
+  faulty: "return true"
+- name: silent-target-is-not-probed
+  file: reconcile/placement/TargetConnection
+  correct: "platform.nanoTime() - probedAt >= PROBE_INTERVAL.toNanos()"
+  faulty: "false"

@@ -126,7 +126,7 @@ public final class Lifecycles {
             Explorer explorer = new Explorer(testbed, scenario, new Coverage());
             Exploration.run(
                     time,
-                    Integer.MAX_VALUE,
+                    Exploration.ALL_SEEDS,
                     (seed, shrinking) -> explorer.run(seed, Style.RANDOM)
                             .map(failure ->
                                     explorer.shrink(failure, shrinking.get()).toString()));

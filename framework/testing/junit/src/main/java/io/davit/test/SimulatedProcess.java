@@ -1,6 +1,9 @@
 package io.davit.test;
 
+import io.davit.model.internal.ApiTransport;
+import io.davit.operator.HomeCluster;
 import io.davit.operator.runtime.Operators;
+import io.davit.operator.runtime.apply.Location;
 import io.davit.operator.runtime.cluster.ControllerTokens;
 import io.davit.operator.runtime.cluster.JosdkCustomizers;
 import io.davit.operator.runtime.cluster.OperatorBeans;
@@ -13,6 +16,8 @@ import io.davit.operator.runtime.leaderelection.LeaseTimes;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.reconcile.ObjectSettings;
+import io.davit.operator.runtime.reconcile.placement.Target;
+import io.davit.test.fault.FailingTarget;
 import io.davit.test.fault.FaultInjector;
 import io.davit.test.fault.FaultPlan;
 import io.davit.test.fault.ForbiddenNamespaces;
@@ -24,6 +29,7 @@ import io.davit.test.simulation.SimulatedNetwork;
 import io.davit.test.simulation.Simulation;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.dependent.DependentResourceFactory;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -33,7 +39,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -51,6 +59,7 @@ final class SimulatedProcess implements AutoCloseable {
     private final Simulation simulation;
     private final ApplicationUnderFaults application;
     private final String namespace;
+    private final Testbed.Interceptor interceptor;
     private final FaultInjector faults;
     private final HttpClients clients;
     private final OperatorProxies proxies;
@@ -67,6 +76,7 @@ final class SimulatedProcess implements AutoCloseable {
         this.simulation = cluster.simulation();
         this.application = application;
         this.namespace = namespace;
+        this.interceptor = interceptor;
         this.faults = new FaultInjector(
                 application
                         .server()
@@ -75,20 +85,24 @@ final class SimulatedProcess implements AutoCloseable {
                 namespace,
                 FaultPlan.decidedBy(interceptor::beforeWrite),
                 new RunObserver() {});
-        SimulatedNetwork network = new SimulatedNetwork(simulation, faults, request -> {
-            if (!request.method().equals("GET")
-                    && !request.path().contains("/leases")
-                    && !request.path().contains("/events")) {
-                interceptor.onSend(request.method() + " " + request.path());
-            }
-        });
-        this.clients = config -> new LocalClientFactory(network, config).withoutRetries();
+        this.clients = clientsOf(faults);
         this.proxies = new OperatorProxies(call -> {
             if (faults.hasCrashed()) {
                 throw new NotLeadingException();
             }
             return interceptor.call(call);
         });
+    }
+
+    private HttpClients clientsOf(ApiTransport server) {
+        SimulatedNetwork network = new SimulatedNetwork(simulation, server, request -> {
+            if (!request.method().equals("GET")
+                    && !request.path().contains("/leases")
+                    && !request.path().contains("/events")) {
+                interceptor.onSend(request.method() + " " + request.path());
+            }
+        });
+        return config -> new LocalClientFactory(network, config).withoutRetries();
     }
 
     /** Starts the application's context. Its operators start when the simulation runs. */
@@ -113,7 +127,7 @@ final class SimulatedProcess implements AutoCloseable {
     }
 
     /** Starts one operator, with a Lease and several workers. */
-    void start(Testbed.Program program, Set<String> namespaces) {
+    void start(Testbed.Program program, Set<String> namespaces, FailingTarget target) {
         Config config =
                 new ConfigBuilder(application.config()).withNamespace(namespace).build();
         Settings settings = new Settings(
@@ -136,6 +150,12 @@ final class SimulatedProcess implements AutoCloseable {
                 "",
                 "");
         Object bean = proxies.postProcessAfterInitialization(program.operator().apply(simulation), "operator");
+        Location.InTarget location = new Location.InTarget(
+                Testbed.TARGET,
+                "simulation",
+                namespaces.stream().map(Testbed.TARGET_PREFIX::concat).collect(Collectors.toCollection(TreeSet::new)),
+                Testbed.TARGET_PREFIX);
+        Target remote = new Target(location, () -> newClient(config, clientsOf(target.over(faults))), () -> "");
         OperatorBeans beans = new OperatorBeans(
                 Map.of(program.plan().get(), bean),
                 List.of(),
@@ -143,11 +163,10 @@ final class SimulatedProcess implements AutoCloseable {
                 DependentResourceFactory.DEFAULT,
                 JosdkCustomizers.NONE,
                 faults::call,
-                ObjectSettings.NONE);
+                new ObjectSettings(HomeCluster.DEFAULT, List.of(remote), null));
         Supplier<OperatorCluster> connect = () -> new OperatorCluster(
                 "default",
-                Connections.clientBuilder(config, application.json(), clients.factoryFor(config))
-                        .build(),
+                newClient(config, clients),
                 application.json(),
                 settings,
                 simulation.clock(),
@@ -155,6 +174,11 @@ final class SimulatedProcess implements AutoCloseable {
                 beans);
         operators = new Operators(Map.of("default", connect), simulation.clock(), () -> {});
         operators.start();
+    }
+
+    private KubernetesClient newClient(Config config, HttpClients http) {
+        return Connections.clientBuilder(config, application.json(), http.factoryFor(config))
+                .build();
     }
 
     void setLeaseReachable(boolean reachable) {

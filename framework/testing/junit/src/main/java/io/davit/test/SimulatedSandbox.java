@@ -7,6 +7,7 @@ import io.davit.operator.runtime.sharding.Shards;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.storage.Store;
 import io.davit.test.ending.Ending;
+import io.davit.test.fault.FailingTarget;
 import io.davit.test.lifecycle.Testbed;
 import io.davit.test.simulation.Simulation;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -49,6 +50,7 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
     private final Testbed.@Nullable Program program;
     private final Testbed.Interceptor interceptor;
     private final Map<String, Predicate<ClusterSnapshot>> invariants;
+    private final FailingTarget target;
     private final TestRun testRun;
     private final Ending initialFakes;
     private final Thread testThread = Thread.currentThread();
@@ -71,6 +73,7 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
         this.program = program;
         this.interceptor = interceptor;
         this.invariants = invariants;
+        this.target = new FailingTarget(simulation, Testbed.TARGET_PREFIX + NAMESPACE);
         this.testRun = application.createTestRun(this);
         this.initialFakes = application.captureFakes(NAMESPACE);
     }
@@ -80,6 +83,9 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
         application.permissions().requestLog().addNamespace(NAMESPACE);
         application.cluster().setDelegate(new HttpTestCluster(testRun, NAMESPACE));
         TestNamespace.create(NAMESPACE, client());
+        if (program != null && program.plan().get().hasTargets()) {
+            watchedNamespaces().forEach(name -> TestNamespace.create(Testbed.TARGET_PREFIX + name, client()));
+        }
         startOperator();
         if (!settle()) {
             DeniedRequests.assertNone(this);
@@ -122,7 +128,11 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
                 || operators.clusters().stream()
                         .anyMatch(it -> !it.isHealthy()
                                 || (!leaseTaken && !reconcilesEverything(it))
-                                || (hungCallCount.get() > 0 && it.activeWorkerCount() > 0));
+                                || (!leaseTaken
+                                        && it.operators().stream()
+                                                .anyMatch(
+                                                        each -> !each.targets().isIdle()))
+                                || ((hungCallCount.get() > 0 || target.hangs()) && it.activeWorkerCount() > 0));
     }
 
     private static boolean reconcilesEverything(OperatorCluster operator) {
@@ -165,8 +175,12 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
         if (program == null) {
             next.startApplication();
         } else {
-            next.start(program, new TreeSet<>(List.of(NAMESPACE, otherNamespace())));
+            next.start(program, watchedNamespaces(), target);
         }
+    }
+
+    private Set<String> watchedNamespaces() {
+        return new TreeSet<>(List.of(NAMESPACE, otherNamespace()));
     }
 
     @Override
@@ -253,6 +267,11 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
     }
 
     @Override
+    public void setTargetOutage(FailingTarget.@Nullable Outage outage) {
+        target.setOutage(outage);
+    }
+
+    @Override
     public KubernetesClient client() {
         return testRun.objectAccess().client();
     }
@@ -270,8 +289,8 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
     @Override
     public NonNamespaceOperation<
                     GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
-            resources(String apiVersion, String kind) {
-        return testRun.objectAccess().resources(apiVersion, kind, NAMESPACE);
+            resources(String apiVersion, String kind, String namespace) {
+        return testRun.objectAccess().resources(apiVersion, kind, namespace);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.davit.test.lifecycle;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.test.fault.FailingTarget;
 import io.davit.test.fault.Fault;
 import io.davit.test.lifecycle.Scenario.Disturbance;
 import java.time.Duration;
@@ -51,7 +52,10 @@ sealed interface Action {
     record RenewSecret() implements Action {}
 
     /** Someone copies a dependent with its labels, under another name. */
-    record CopyDependent(int choice) implements Action {}
+    record CopyDependent(int choice) implements Action {
+        /** The choice of the first one in the target. */
+        static final int IN_TARGET = -1;
+    }
 
     /** The {@link Neighbors} move in. */
     record AddNeighbors(int choice) implements Action {}
@@ -91,6 +95,9 @@ sealed interface Action {
 
     /** The leader is cut off from the Lease and stays as a standby, and the other of two replicas takes over. */
     record SwitchLeader() implements Action {}
+
+    /** The operator's target is unavailable from now on. */
+    record FailTarget(FailingTarget.Outage outage) implements Action {}
 
     /** The call in progress throws: {@code Waiting}, or else an error. */
     record FailCall(boolean waits) implements Action {}

@@ -29,6 +29,9 @@ final class ComparableState {
             ".metadata.annotations.deprecated.daemonset.template.generation",
             ".spec.template.metadata.annotations.kubectl.kubernetes.io/restartedAt");
 
+    /** In a target, it stands for the UID of an owner reference. */
+    private static final String OWNER_DIGEST = "/target-owner-digest";
+
     private static final Pattern POD_FIELD =
             Pattern.compile("\\.spec\\.containers\\[\\d+]\\.(image|command|args|env).*");
 
@@ -64,6 +67,7 @@ final class ComparableState {
                         object,
                         object.name(),
                         path -> HISTORY.stream().noneMatch(path::startsWith)
+                                && !path.endsWith(OWNER_DIGEST)
                                 && !(path.equals(".spec.replicas") && autoscaled.contains(object.id())))));
         Map<String, Integer> counts = new HashMap<>();
         Set<String> represented = new HashSet<>();

@@ -1,5 +1,6 @@
 package io.davit.test.lifecycle;
 
+import io.davit.test.fault.FailingTarget;
 import io.davit.test.fault.Fault;
 import java.util.List;
 import java.util.Map;
@@ -37,15 +38,20 @@ public final class Coverage {
             "The rollout has halted",
             "the edit waits for a pending update");
 
+    private static final String WITH_TARGET = "Lifecycles with objects in a target";
+
     private final Map<String, Integer> counts = new TreeMap<>();
 
     /** Expects every action, fault and decision. */
     public Coverage() {
         Stream.of(Action.class.getPermittedSubclasses())
-                .filter(type -> type != Action.Inject.class && type != Action.DamagePod.class)
+                .filter(type -> !List.of(Action.Inject.class, Action.DamagePod.class, Action.FailTarget.class)
+                        .contains(type))
                 .forEach(type -> expect(type.getSimpleName()));
         LifecycleGenerator.FAULTS.forEach(fault -> expect(nameOf(new Action.Inject(fault))));
         Stream.of(Action.Damage.values()).forEach(damage -> expect(nameOf(new Action.DamagePod(damage, 0))));
+        Stream.of(FailingTarget.Outage.values()).forEach(outage -> expect(nameOf(new Action.FailTarget(outage))));
+        expect(WITH_TARGET);
         DECISIONS.forEach(this::expect);
         WAITS.forEach(this::expect);
     }
@@ -67,6 +73,11 @@ public final class Coverage {
     }
 
     void count(Journal journal) {
+        if (journal.facts().stream()
+                .anyMatch(fact -> fact instanceof Journal.Sent(String request)
+                        && request.contains("/namespaces/" + Testbed.TARGET_PREFIX))) {
+            count(WITH_TARGET);
+        }
         for (Journal.Fact fact : journal.facts()) {
             switch (fact) {
                 case Journal.Performed(Action action) -> count(nameOf(action));
@@ -96,6 +107,7 @@ public final class Coverage {
         return switch (action) {
             case Action.Inject(Fault fault) -> "Inject " + fault;
             case Action.DamagePod pod -> "DamagePod " + pod.damage();
+            case Action.FailTarget target -> "FailTarget " + target.outage();
             default -> action.getClass().getSimpleName();
         };
     }

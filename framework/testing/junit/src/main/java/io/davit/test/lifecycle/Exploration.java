@@ -15,6 +15,8 @@ import org.slf4j.LoggerFactory;
 /** Runs one seed after another for some time. System properties select other seeds and another time. */
 public final class Exploration {
 
+    public static final String ALL_SEEDS = "1-";
+
     private static final Logger LOG = LoggerFactory.getLogger(Exploration.class);
     private static final String PREFIX = "davit.lifecycles.";
 
@@ -40,18 +42,19 @@ public final class Exploration {
     }
 
     /**
-     * Runs the seeds from 1, and at least one.
+     * Runs at least one seed.
      *
-     * @param seedCount the number after which it ends early, unless a property sets the time
+     * @param defaultSeeds those after which it ends early, unless a property sets the time
      * @throws AssertionError with the reports of the failures
      */
-    public static void run(Duration time, int seedCount, Subject subject) {
+    public static void run(Duration time, String defaultSeeds, Subject subject) {
 
         Optional<Duration> givenTime = ExplorationBudget.fromProperty(PREFIX + "time");
         Duration shrinkTime =
                 ExplorationBudget.fromProperty(PREFIX + "shrink-time").orElse(Duration.ofMinutes(2));
-        PrimitiveIterator.OfLong seeds =
-                seeds(givenTime.isPresent() ? Integer.MAX_VALUE : seedCount).iterator();
+        PrimitiveIterator.OfLong seeds = parse(
+                        System.getProperty(PREFIX + "seeds", givenTime.isPresent() ? ALL_SEEDS : defaultSeeds))
+                .iterator();
         int maxFailures = Integer.getInteger(PREFIX + "max-failures", 1);
 
         ExplorationBudget budget = new ExplorationBudget(givenTime.orElse(time));
@@ -74,9 +77,8 @@ public final class Exploration {
         }
     }
 
-    /** The property lists seeds and ranges, such as {@code 7,20-29,1000-}. */
-    private static LongStream seeds(int defaultCount) {
-        String ranges = System.getProperty(PREFIX + "seeds", "1-" + defaultCount);
+    /** @param ranges such as {@code 7,20-29,1000-} */
+    public static LongStream parse(String ranges) {
         if (!SEEDS_PATTERN.matcher(ranges).matches()) {
             throw new IllegalArgumentException(
                     "%sseeds is '%s': expected seeds and ranges, such as 7,20-29,1000-".formatted(PREFIX, ranges));

@@ -78,6 +78,7 @@ final class GuaranteeChecker {
             case Journal.CallEnded(Journal.Call call, Journal.Outcome outcome) -> onCallEnded(call, outcome);
             case Journal.OutcomeUnknown ignored -> interrupted = true;
             case Journal.Performed(Action.Inject ignored) -> failedMethods.clear();
+            case Journal.Performed(Action.FailTarget ignored) -> interrupted = true;
             case Journal.Idle ignored -> onIdle();
             case Journal.Converged ignored -> converged = true;
             default -> {}
@@ -144,6 +145,7 @@ final class GuaranteeChecker {
 
     private void onDeletion(StoredObject object) {
         boolean isDependent = state.methodOf(object).isPresent();
+        boolean owned = object.isInTarget() || object.isOwnedBy(resource().orElseThrow());
         require(
                 !seenUnselected || !isDependent || object.is(Job.class),
                 Promise.KEEPS_UNSELECTED,
@@ -152,12 +154,12 @@ final class GuaranteeChecker {
                 isDependent
                         || !(object.is(Secret.class) || object.is(PersistentVolumeClaim.class))
                         || !state.isOfAnotherRelease(object)
-                        || !object.isOwnedBy(resource().orElseThrow()),
+                        || !owned,
                 Promise.KEEPS_DATA,
                 object.id() + " of another release was deleted");
         require(
                 !object.isUnfinishedJob()
-                        || !object.isOwnedBy(resource().orElseThrow())
+                        || !owned
                         || state.methodOf(object)
                                 .filter(step -> step.desiredAnnotation().once())
                                 .isEmpty(),
@@ -179,7 +181,10 @@ final class GuaranteeChecker {
     /** The volumes of a member go with it, once its guard has agreed. */
     private void checkUnused(StoredObject claim) {
         state.all(Pod.class)
-                .filter(pod -> pod.claimNames().contains(claim.name()) && !pod.isTerminating() && !pod.hasFinished())
+                .filter(pod -> pod.claimNames().contains(claim.name())
+                        && pod.isInTarget() == claim.isInTarget()
+                        && !pod.isTerminating()
+                        && !pod.hasFinished())
                 .forEach(pod -> require(
                         permittedRemovals.contains(pod.id()),
                         Promise.KEEPS_USED_CLAIMS,

@@ -13,7 +13,9 @@ import io.davit.storage.Subscription;
 import io.davit.test.ending.Ending;
 import io.davit.test.lifecycle.Violation.Promise;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -123,7 +125,13 @@ final class Installation implements AutoCloseable {
     }
 
     Resource<GenericKubernetesResource> clientOf(StoredObject object) {
-        return sandbox.resources(object.apiVersion(), object.kind()).withName(object.name());
+        return resourcesLike(object).withName(object.name());
+    }
+
+    private NonNamespaceOperation<
+                    GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
+            resourcesLike(StoredObject object) {
+        return sandbox.resources(object.apiVersion(), object.kind(), object.namespaceNearby(sandbox.namespace()));
     }
 
     /** Creates an object, after the scenario's given objects if they are missing. */
@@ -141,8 +149,7 @@ final class Installation implements AutoCloseable {
 
     /** Returns a client that sends the object. */
     Resource<GenericKubernetesResource> request(StoredObject object) {
-        return sandbox.resources(object.apiVersion(), object.kind())
-                .resource(MAPPER.convertValue(object.json(), GenericKubernetesResource.class));
+        return resourcesLike(object).resource(MAPPER.convertValue(object.json(), GenericKubernetesResource.class));
     }
 
     List<Problem> problems() {
@@ -209,12 +216,12 @@ final class Installation implements AutoCloseable {
     private void deleteStuckJobs() {
         for (StoredObject job :
                 Stream.concat(state.stuckJobs(), neighbors.stuckJobs()).toList()) {
-            JsonNode owner = job.json().at("/metadata/ownerReferences/0");
+            StoredObject resource = new StoredObject(manifest);
             if (sandbox
                     .problemsOf(
-                            owner.path("apiVersion").asText(),
-                            owner.path("kind").asText(),
-                            owner.path("name").asText())
+                            resource.apiVersion(),
+                            resource.kind(),
+                            state.ownerNameOf(job).orElseThrow())
                     .stream()
                     .anyMatch(problem -> problem.reason().equals(RunningJobs.REASON))) {
                 journal.add(new Journal.Deleting(job.uid()));
@@ -300,8 +307,8 @@ final class Installation implements AutoCloseable {
     }
 
     private void onChange(Change change) {
-
         if (Stream.of(sandbox.namespace(), sandbox.otherNamespace())
+                        .flatMap(namespace -> Stream.of(namespace, Testbed.TARGET_PREFIX + namespace))
                         .noneMatch(namespace -> change.key().contains("/" + namespace + "/"))
                 || UNFOLLOWED_KEYS.stream().anyMatch(change.key()::startsWith)
                 || change.key().endsWith(ROOT_CA_KEY)) {
@@ -312,7 +319,7 @@ final class Installation implements AutoCloseable {
         StoredObject object = write.object();
         if (change.key().startsWith("/registry/events/")) {
             onEvent(write);
-        } else if (neighbors.own(object.namespace(), object.name())) {
+        } else if (neighbors.own(object.homeNamespace(), object.name())) {
             journal.add(new Journal.StoredNearby(write));
             neighbors.apply(write);
         } else {

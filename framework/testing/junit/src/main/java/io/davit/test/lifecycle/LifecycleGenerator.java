@@ -2,6 +2,7 @@ package io.davit.test.lifecycle;
 
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
+import io.davit.test.fault.FailingTarget;
 import io.davit.test.fault.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,8 @@ final class LifecycleGenerator {
             Fault.DEATH_AFTER_CALL,
             Fault.LOST_RESULT);
 
+    private static final List<FailingTarget.Outage> OUTAGES = List.of(FailingTarget.Outage.values());
+
     private final Scenario scenario;
     private final Style style;
     private final Dice dice;
@@ -40,12 +43,16 @@ final class LifecycleGenerator {
     /** The factor for the weights of what only a harsh scenario has. */
     private final int harsh;
 
+    /** The same for what needs a target. */
+    private final int target;
+
     private int spec;
 
     private LifecycleGenerator(Scenario scenario, long seed, Style style) {
         this.scenario = scenario;
         this.dice = new Dice(seed);
         this.harsh = scenario.harsh() ? 1 : 0;
+        this.target = scenario.hasTarget() ? 1 : 0;
         this.focus = anyMethod();
         this.style = style;
         this.spec = style == Style.TOUR ? 0 : dice.below(scenario.specs().size());
@@ -69,6 +76,10 @@ final class LifecycleGenerator {
             events.add(Event.whenIdle(new Action.AddNeighbors(dice.below(CHOICES))));
         }
         events.add(Event.whenIdle(new Action.Wait(Duration.ofSeconds(5))));
+        if (scenario.hasTarget()) {
+            events.add(Event.whenIdle(new Action.CopyDependent(Action.CopyDependent.IN_TARGET)));
+            addTargetOutage(seed);
+        }
         List<Situation> situations = List.of(Situation.values());
         switch (style) {
             case RANDOM -> add(dice.oneOf(situations), dice.below(CHOICES));
@@ -85,12 +96,38 @@ final class LifecycleGenerator {
         for (int episodes = count; episodes > 0; episodes--) {
             addEpisode(episodes == 1);
         }
+        if (scenario.hasTarget() && dice.percent(35)) {
+            events.add(Event.whenIdle(failTarget()));
+            events.add(Event.whenIdle(new Action.Delete()));
+            events.add(Event.whenIdle(new Action.Wait(Duration.ofSeconds(5))));
+        }
         return new Lifecycle(seed, firstSpec, List.copyOf(events));
     }
 
     private void add(Situation situation, long turn) {
         events.addAll(situation.events(
                 scenario, new Action.Edit((spec + 1) % scenario.specs().size()), turn));
+    }
+
+    /** The seeds take turns with the outages, which begin before a change, amid its writes, or while nothing happens. */
+    private void addTargetOutage(long seed) {
+        Action failure = new Action.FailTarget(OUTAGES.get(Math.floorMod(seed, OUTAGES.size())));
+        events.addAll(
+                switch (Math.floorMod(seed, 3)) {
+                    case 0 -> List.of(Event.whenIdle(failure), Event.whenIdle(change()));
+                    case 1 ->
+                        List.of(Event.whenIdle(edit()), new Event(failure, new Event.BeforeWrite(1 + dice.below(3))));
+                    default -> List.of(Event.whenIdle(failure));
+                });
+        events.add(Event.whenIdle(new Action.Wait(dice.percent(75) ? Duration.ofSeconds(5) : Installation.RESYNC)));
+        if (dice.percent(60)) {
+            events.add(Event.whenIdle(change()));
+        }
+        events.add(Event.whenIdle(dice.percent(70) ? new Action.Rest() : new Action.Recover()));
+    }
+
+    private Action failTarget() {
+        return new Action.FailTarget(dice.oneOf(OUTAGES));
     }
 
     /** The first wait lets a turn begin, and the second lets it end or fail. */
@@ -171,6 +208,7 @@ final class LifecycleGenerator {
                                 .toList(),
                         step -> new Action.Hang(step.name()))
                 .add(harsh, Action.LoseLease::new)
+                .add(12 * target, this::failTarget)
                 .add(2, Action.StopOperator::new)
                 .add(2, Action.Pause::new)
                 .add(scenario.plan().selector().equals(Scenario.SELECTOR) ? 4 : 0, Action.Unselect::new)
@@ -205,7 +243,7 @@ final class LifecycleGenerator {
                 .add(16, this::edit)
                 .addAny(9, scenario.mistakes(), Action.Mistake::new)
                 .add(2, Action.Revert::new)
-                .add(3, Action.Replace::new)
+                .add(3 + 4 * target, Action.Replace::new)
                 .add(3, Action.Recreate::new)
                 .add(5, () -> new Action.Restore(dice.percent(50)))
                 .add(3, () -> new Action.DeleteDependent(dice.below(CHOICES)))
@@ -269,6 +307,7 @@ final class LifecycleGenerator {
                 .add(5, Action.Revert::new)
                 .add(3, this::edit)
                 .add(3, Action.Stamp::new)
+                .add(5 * target, this::failTarget)
                 .addAny(1, scenario.mistakes(), Action.Mistake::new)
                 .addAny(1, scenario.taskAnnotations(), Action.RequestTask::new)
                 .roll();

@@ -7,6 +7,7 @@ import io.davit.test.lifecycle.Violation.Promise;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,9 @@ final class LifecycleRun implements AutoCloseable {
 
     /** The longest time by which a conflict or the rate limit postpones a reconciliation. */
     private static final Duration POSTPONEMENT = Duration.ofSeconds(1);
+
+    /** The steps in which a probe of a target becomes due and times out, and so does the next connection. */
+    private static final List<Duration> DETECTION = Collections.nCopies(4, Duration.ofSeconds(5));
 
     private final Scenario scenario;
     private final FreshInstallations fresh;
@@ -80,6 +84,9 @@ final class LifecycleRun implements AutoCloseable {
             int line = trace.size();
             perform(action).ifPresent(description -> trace.add(line, description));
             settle();
+            if (action instanceof Action.Wait && surroundings.hasTargetOutage() && surroundings.operatorActs()) {
+                installation.require(Promise.NAMES_TARGET, this::findUnreportedOutage, DETECTION);
+            }
             if (action instanceof Action.Replace) {
                 installation.advanceClock(POSTPONEMENT);
             }
@@ -132,7 +139,10 @@ final class LifecycleRun implements AutoCloseable {
             }
             return;
         }
-        installation.require(Promise.TRUTHFUL_READY, this::findFalseReadiness, List.of(POSTPONEMENT));
+        installation.require(
+                Promise.TRUTHFUL_READY,
+                this::findFalseReadiness,
+                surroundings.hasTargetOutage() ? DETECTION : List.of(POSTPONEMENT));
         installation.require(Promise.HALTS, this::findSilentWait, List.of(POSTPONEMENT));
         if (installation.isAtRest()) {
             surroundings.addInvariants();
@@ -144,6 +154,16 @@ final class LifecycleRun implements AutoCloseable {
                 .resource()
                 .filter(resource -> resource.isUnselected() && resource.isReady())
                 .map(resource -> "the resource stays ready outside the selector");
+    }
+
+    /** Other trouble, or a spec that is rejected, may keep the operator from asking for the target. */
+    private Optional<String> findUnreportedOutage() {
+        boolean named =
+                installation.problems().stream().anyMatch(it -> it.reason().equals("TargetUnavailable"));
+        boolean excused = !installation.isReady() && (owner.isMistaken() || surroundings.hasTroubleAtHome());
+        return (named && !installation.isReady()) || excused || !surroundings.operatorActs() || surroundings.isDeleted()
+                ? Optional.empty()
+                : Optional.of(installation.describeUnrest());
     }
 
     private Optional<String> findSilentWait() {

@@ -1,6 +1,7 @@
 package io.davit.test.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
@@ -12,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
-/** The objects of a namespace at one moment, and the methods of the operator from which they stem. It is thread-safe. */
+/** The objects of a namespace and of its counterpart in the target, and the methods from which they stem. It is thread-safe. */
 final class NamespaceState {
 
     private final OperatorPlan plan;
@@ -44,7 +45,7 @@ final class NamespaceState {
 
     /** Returns the method that has returned an object. */
     Optional<Step> methodOf(StoredObject object) {
-        JsonNode component = object.json().at("/metadata/labels").path(plan.name() + "/part");
+        JsonNode component = componentOf(object);
         return component.isMissingNode()
                 ? Optional.empty()
                 : plan.steps(Role.DESIRED)
@@ -53,17 +54,30 @@ final class NamespaceState {
                         .findFirst();
     }
 
+    private JsonNode componentOf(StoredObject object) {
+        return object.json()
+                .at("/metadata/labels")
+                .path(plan.name() + (object.isInTarget() ? "/target-part" : "/part"));
+    }
+
+    /** Returns the name of the object's controller, or of the resource that an object in the target names. */
+    Optional<String> ownerNameOf(StoredObject object) {
+        JsonNode name = object.isInTarget()
+                ? object.annotations().path(plan.name() + "/target-resource")
+                : object.json().at("/metadata/ownerReferences/0/name");
+        return Optional.ofNullable(name.textValue()).map(key -> Key.parse(key).name());
+    }
+
     /** Returns whether the operator has created an object for a component that the scenario's release lacks. */
     boolean isOfAnotherRelease(StoredObject object) {
-        return object.json().at("/metadata/labels").has(plan.name() + "/part")
-                && methodOf(object).isEmpty();
+        return !componentOf(object).isMissingNode() && methodOf(object).isEmpty();
     }
 
     /** Returns the unfinished Jobs that have no running pod, as with an image that cannot be pulled. */
     Stream<StoredObject> stuckJobs() {
         return all().filter(job -> job.isUnfinishedJob()
                         && !job.isTerminating()
-                        && job.controllerId().isPresent())
+                        && ownerNameOf(job).isPresent())
                 .filter(job -> all(Pod.class)
                         .noneMatch(pod -> pod.isOwnedBy(job)
                                 && pod.json().at("/status/phase").asText().equals("Running")));

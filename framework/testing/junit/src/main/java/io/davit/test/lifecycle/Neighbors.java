@@ -40,7 +40,7 @@ final class Neighbors {
     }
 
     void apply(Journal.Stored write) {
-        (write.object().namespace().equals(sandbox.namespace()) ? state : tenantState).apply(write);
+        (write.object().homeNamespace().equals(sandbox.namespace()) ? state : tenantState).apply(write);
     }
 
     Stream<StoredObject> objects() {
@@ -86,15 +86,19 @@ final class Neighbors {
     }
 
     Optional<String> copy(StoredObject dependent) {
-        if (state.find(dependent.kind() + " " + COPY_NAME).isPresent()) {
+        if (state.find(dependent.idNearby(dependent.kind(), COPY_NAME)).isPresent()) {
             return Optional.empty();
         }
         ObjectNode copy = dependent.json().deepCopy();
-        copy.withObjectProperty("metadata").retain("labels").put("name", COPY_NAME);
-        request(sandbox.namespace(), copy).create();
-        if (tenantState.all().findAny().isPresent()) {
-            copy.withObjectProperty("metadata")
-                    .set("annotations", dependent.json().path("metadata").get("annotations"));
+        copy.withObjectProperty("metadata")
+                .retain("namespace", "labels", "annotations")
+                .put("name", COPY_NAME);
+        ObjectNode nearby = copy.deepCopy();
+        if (!dependent.isInTarget()) { // in a target, the annotations prove nothing under another name
+            nearby.withObjectProperty("metadata").remove("annotations");
+        }
+        request(sandbox.namespace(), nearby).create();
+        if (tenantState.all().anyMatch(it -> !it.isInTarget())) {
             request(sandbox.otherNamespace(), copy).create();
         }
         return Optional.of("someone copies " + dependent.id() + " with its labels");
@@ -120,9 +124,9 @@ final class Neighbors {
         }
     }
 
-    private Resource<GenericKubernetesResource> request(String namespace, JsonNode object) {
-        return sandbox.client()
-                .resource(MAPPER.convertValue(object, GenericKubernetesResource.class))
-                .inNamespace(namespace);
+    private Resource<GenericKubernetesResource> request(String homeNamespace, JsonNode object) {
+        GenericKubernetesResource copy = MAPPER.convertValue(object, GenericKubernetesResource.class);
+        copy.getMetadata().setNamespace(new StoredObject(object).namespaceNearby(homeNamespace));
+        return sandbox.client().resource(copy);
     }
 }

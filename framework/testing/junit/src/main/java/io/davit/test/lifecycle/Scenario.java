@@ -83,6 +83,11 @@ public record Scenario(
         return rollouts.get() != Rollouts.UNPACED && plan.canBePaced();
     }
 
+    /** Only a {@link Testbed.Program} has the {@link Testbed#TARGET}, and only its scenarios are harsh. */
+    boolean hasTarget() {
+        return harsh && plan.hasTargets();
+    }
+
     boolean hasReadyCondition() {
         return plan.writesStandardConditions();
     }

@@ -50,9 +50,28 @@ record StoredObject(JsonNode json) {
         return json.at("/metadata/name").asText();
     }
 
-    /** Returns the kind and the name, such as {@code Pod main-0}. */
+    /** Returns the kind and the name, such as {@code Pod main-0}, and for an object in the target also its place. */
     String id() {
-        return kind() + " " + name();
+        return idNearby(kind(), name());
+    }
+
+    /** Returns the {@link #id} of another object in this one's cluster. */
+    String idNearby(String kind, String name) {
+        return kind + " " + name + (isInTarget() ? " in the target" : "");
+    }
+
+    boolean isInTarget() {
+        return namespace().startsWith(Testbed.TARGET_PREFIX);
+    }
+
+    /** Returns its namespace, or the one to which that corresponds in the target. */
+    String homeNamespace() {
+        return namespace().substring(isInTarget() ? Testbed.TARGET_PREFIX.length() : 0);
+    }
+
+    /** Returns the namespace in this object's cluster that corresponds to one at home. */
+    String namespaceNearby(String homeNamespace) {
+        return isInTarget() ? Testbed.TARGET_PREFIX + homeNamespace : homeNamespace;
     }
 
     String namespace() {
@@ -98,7 +117,7 @@ record StoredObject(JsonNode json) {
                 .valueStream()
                 .filter(owner -> owner.path("controller").asBoolean())
                 .map(owner ->
-                        owner.path("kind").asText() + " " + owner.path("name").asText())
+                        idNearby(owner.path("kind").asText(), owner.path("name").asText()))
                 .findFirst();
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.plan.Step;
+import io.davit.test.fault.FailingTarget;
 import io.davit.test.lifecycle.Violation.Promise;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -82,6 +84,15 @@ final class Surroundings {
         return !remedies.isEmpty();
     }
 
+    boolean hasTargetOutage() {
+        return remedies.containsKey(Action.FailTarget.class);
+    }
+
+    /** Returns whether something lasts that may keep the operator from its work on the resource itself. */
+    boolean hasTroubleAtHome() {
+        return otherTroubles().stream().anyMatch(trouble -> !trouble.equals(Action.FailTarget.class));
+    }
+
     boolean isDeleted() {
         return installation
                 .resource()
@@ -99,7 +110,7 @@ final class Surroundings {
             case Action.Mistake(ObjectNode patch) -> owner.makeMistake(patch);
             case Action.Revert() -> owner.revert();
             // What is dropped while the operator cannot repair it takes an administrator.
-            case Action.Replace() -> !otherTroubles().isEmpty() ? Optional.empty() : Optional.of(owner.replace());
+            case Action.Replace() -> hasTroubleAtHome() ? Optional.empty() : Optional.of(owner.replace());
             case Action.Delete() -> hasOrphans() ? Optional.empty() : Optional.of(delete());
             case Action.Recreate() -> recreate();
             case Action.Restore(boolean withStatus) -> Optional.of(restore(withStatus));
@@ -108,18 +119,13 @@ final class Surroundings {
             case Action.Unselect() -> unselect();
             case Action.Reapply() -> Optional.of(owner.reapply());
             case Action.RenewSecret() -> renewSecret();
-            case Action.CopyDependent(int choice) ->
-                choose(
-                                state.all()
-                                        .filter(it -> (it.is(Secret.class) || it.is(ConfigMap.class))
-                                                && state.methodOf(it).isPresent()),
-                                choice)
-                        .flatMap(installation.neighbors()::copy);
+            case Action.CopyDependent(int choice) -> copyDependent(choice);
             case Action.AddNeighbors(int choice) ->
                 Optional.of(installation.neighbors().moveIn(choice));
             case Action.Hang hang -> scenario.findStep(hang.method()).map(method -> begin(hang));
             case Action.LoseLease() -> Optional.of(loseLease());
             case Action.SwitchLeader() -> switchLeader();
+            case Action.FailTarget(FailingTarget.Outage outage) -> failTarget(outage);
             case Action.DeleteDependent(int choice) -> deleteDependent(choice);
             case Action.RequestDisruption(boolean replace, int choice) -> requestDisruption(replace, choice);
             case Action.RequestTask(String annotation) -> annotate("an administrator", annotation, nextRequest());
@@ -256,7 +262,6 @@ final class Surroundings {
         return scenario.given().stream()
                 .map(StoredObject::new)
                 .filter(it -> it.is(Secret.class))
-                .findFirst()
                 .map(secret -> {
                     journal.add(new Journal.SecretRenewed());
                     installation
@@ -267,7 +272,8 @@ final class Surroundings {
                         installation.clientOf(secret).patch(MERGE, "{\"data\": {\"serial\": null}}");
                     });
                     return secret.id() + " is renewed";
-                });
+                })
+                .reduce((first, second) -> first + ", and " + second);
     }
 
     private String loseLease() {
@@ -290,6 +296,15 @@ final class Surroundings {
         return Optional.of("the other replica becomes the leader");
     }
 
+    private Optional<String> failTarget(FailingTarget.Outage outage) {
+        if (!scenario.hasTarget()) {
+            return Optional.empty();
+        }
+        installation.sandbox().setTargetOutage(outage);
+        remedies.put(Action.FailTarget.class, () -> installation.sandbox().setTargetOutage(null));
+        return Optional.of("the target is " + outage.name().toLowerCase(Locale.ROOT) + " from now on");
+    }
+
     private void setCordoned(String node, boolean cordoned) {
         installation
                 .sandbox()
@@ -304,6 +319,16 @@ final class Surroundings {
         return state.all()
                 .filter(it -> it.is(ConfigMap.class) || it.is(Service.class) || it.is(PodDisruptionBudget.class))
                 .filter(it -> state.methodOf(it).isPresent());
+    }
+
+    private Optional<String> copyDependent(int choice) {
+        Stream<StoredObject> dependents = state.all()
+                .filter(it -> (it.is(Secret.class) || it.is(ConfigMap.class))
+                        && state.methodOf(it).isPresent());
+        return (choice == Action.CopyDependent.IN_TARGET
+                        ? choose(dependents.filter(StoredObject::isInTarget), 0)
+                        : choose(dependents, choice))
+                .flatMap(installation.neighbors()::copy);
     }
 
     private Optional<String> deleteDependent(int choice) {

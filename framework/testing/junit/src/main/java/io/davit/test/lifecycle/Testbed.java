@@ -6,6 +6,7 @@ import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.storage.Store;
 import io.davit.test.ending.Ending;
+import io.davit.test.fault.FailingTarget;
 import io.davit.test.fault.Fault;
 import io.davit.test.fault.Write;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -26,6 +27,12 @@ public interface Testbed {
 
     /** The namespace of the resource in every sandbox. */
     String NAMESPACE = "lifecycle-test";
+
+    /** The name of the target of a {@link Program}. It is on the same API server, behind a network of its own. */
+    String TARGET = "remote";
+
+    /** Precedes the name of a namespace in the {@link #TARGET}. */
+    String TARGET_PREFIX = "target-";
 
     /** Starts a process of the application in an empty namespace, and resets the fakes. One is open at a time. */
     Sandbox open(long seed, Interceptor interceptor);
@@ -73,10 +80,10 @@ public interface Testbed {
         /** Returns an administrator's client. */
         KubernetesClient client();
 
-        /** Returns an administrator's client for a kind in the namespace. */
+        /** Returns an administrator's client for a kind in a namespace. */
         NonNamespaceOperation<
                         GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
-                resources(String apiVersion, String kind);
+                resources(String apiVersion, String kind, String namespace);
 
         /** Returns the API server's store, whose watches report each write before its response is sent. */
         Store store();
@@ -85,7 +92,7 @@ public interface Testbed {
 
         /**
          * Runs the operator and the controllers until nothing can run, and a running operator has seen every change. Time
-         * passes only for watches to reconnect and for hung calls to time out.
+         * passes only for watches and targets to reconnect, and for hung calls and requests to time out.
          *
          * @return false if they stay busy
          */
@@ -110,6 +117,9 @@ public interface Testbed {
 
         /** Makes the API server reject the requests of later processes for the {@link #otherNamespace}. */
         void forbidOtherNamespace();
+
+        /** @param outage null to end that of the {@link #TARGET} */
+        void setTargetOutage(FailingTarget.@Nullable Outage outage);
 
         void stopOperator();
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,8 +37,16 @@ record Blueprint(String attribute, List<Method> methods, int replicas) {
     Blueprint withLaterComponents() {
         Method key = new Method(
                 "later", Form.PASSWORD, List.of(), "", List.of(new Method.Parameter("Optional<Secret>", "later")));
+        Method placed = findTargetMethod().map(key::in).orElse(key);
         return new Blueprint(
-                attribute, Stream.concat(methods.stream(), Stream.of(key)).toList(), replicas);
+                attribute, Stream.concat(methods.stream(), Stream.of(placed)).toList(), replicas);
+    }
+
+    Optional<String> findTargetMethod() {
+        return methods.stream()
+                .filter(it -> it.form() == Form.TARGET_CLUSTER)
+                .map(Method::name)
+                .findFirst();
     }
 
     /** Returns the edits that keep this operator from becoming ready. */

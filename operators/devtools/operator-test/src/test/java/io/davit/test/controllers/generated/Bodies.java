@@ -10,6 +10,7 @@ import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.status.Readiness;
 import io.davit.test.lifecycle.ManagedSystems;
 import io.davit.test.lifecycle.Scenario;
+import io.davit.test.lifecycle.Testbed;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -249,6 +250,10 @@ public final class Bodies {
 
     public String value(Call call) {
         return call.value();
+    }
+
+    public String target(Call call) {
+        return Testbed.TARGET;
     }
 
     public String account(Call call) {

@@ -51,7 +51,10 @@ enum Form {
     STATUS(Role.REPORTED, 0, "Sample.Status", "status"),
     CONDITION(Role.REPORTED, 0, "Condition", "condition"),
     CHECK(Role.CHECK, 0, "void", "check"),
-    DEFAULTS(Role.DEFAULTS, 0, "Sample.Spec", "defaults");
+    DEFAULTS(Role.DEFAULTS, 0, "Sample.Spec", "defaults"),
+
+    /** Only the {@link TargetGenerator} adds it. */
+    TARGET_CLUSTER(Role.DERIVED, 0, "String", "target");
 
     final Role role;
 
@@ -106,6 +109,7 @@ enum Form {
         return switch (role) {
             case GUARD -> "BeforeDisruption";
             case PARTIAL -> "Desired";
+            case DERIVED -> this == TARGET_CLUSTER ? "TargetCluster" : "Derived";
             default -> StringUtils.capitalize(role.name().toLowerCase(Locale.ROOT));
         };
     }

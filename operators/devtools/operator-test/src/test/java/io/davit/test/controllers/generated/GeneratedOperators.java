@@ -44,8 +44,16 @@ final class GeneratedOperators implements AutoCloseable {
     /** Each of the first operators has only the three parts of a tour, and a fleet. */
     private static final int SEEDS_PER_TOUR = 4;
 
+    private static final int TOUR_SEEDS = SEEDS_PER_TOUR * BlueprintGenerator.CYCLE;
+
+    /** The first seeds with a target, one for each of its outages. */
+    static final String TARGET_SEEDS = "65-68";
+
     /** The seeds that every change runs. */
-    static final int SEEDS = SEEDS_PER_TOUR * BlueprintGenerator.CYCLE;
+    static final String SEEDS = "1-" + TOUR_SEEDS + "," + TARGET_SEEDS;
+
+    /** From this seed up to the fleets, every operator has a target. Between the tours and it, every fourth has one. */
+    private static final int FIRST_TARGET_SEED = 90_000;
 
     /** From this seed on, every lifecycle is that of a fleet. */
     private static final int FIRST_FLEET_SEED = 1_000_000;
@@ -103,20 +111,23 @@ final class GeneratedOperators implements AutoCloseable {
 
     /** Returns the report of a failure. */
     Optional<String> run(long seed, Supplier<ExplorationBudget> shrinking) {
-        Blueprint blueprint = BlueprintGenerator.generate(
-                seed <= SEEDS
-                        ? (seed - 1) / SEEDS_PER_TOUR
-                        : BlueprintGenerator.CYCLE + (seed - 1) / SEEDS_PER_OPERATOR);
+        long operator = seed <= TOUR_SEEDS
+                ? (seed - 1) / SEEDS_PER_TOUR
+                : BlueprintGenerator.CYCLE + (seed - 1) / SEEDS_PER_OPERATOR;
+        boolean hasTarget =
+                seed > TOUR_SEEDS && seed < FIRST_FLEET_SEED && (operator % 4 == 0 || seed >= FIRST_TARGET_SEED);
+        Blueprint atHome = BlueprintGenerator.generate(operator);
+        Blueprint blueprint = hasTarget ? TargetGenerator.withTarget(atHome, operator) : atHome;
         blueprint.methods().forEach(method -> coverage.count("Form " + method.form()));
         Subject subject = current != null && current.blueprint().equals(blueprint) ? current : load(blueprint);
-        boolean fleet = seed % SEEDS_PER_TOUR == 0 || seed >= FIRST_FLEET_SEED;
+        boolean fleet = !hasTarget && (seed % SEEDS_PER_TOUR == 0 || seed >= FIRST_FLEET_SEED);
         current = subject;
-        rollouts = !fleet && seed % 2 != 0
+        rollouts = hasTarget || (!fleet && seed % 2 != 0)
                 ? Scenario.Rollouts.UNPACED
                 : seed % 3 == 0 ? Scenario.Rollouts.UNNAMED : Scenario.Rollouts.NAMED;
         sharded = seed % 5 == 0;
         return subject.explorer()
-                .run(seed, fleet ? Style.FLEET : seed <= SEEDS ? Style.TOUR : Style.RANDOM)
+                .run(seed, fleet ? Style.FLEET : seed <= TOUR_SEEDS ? Style.TOUR : Style.RANDOM)
                 .map(failure -> shrink(new Failure(subject, failure), shrinking.get()))
                 .map(it -> it.failure() + "\nOperator:\n"
                         + it.subject().blueprint().toJava());
@@ -157,7 +168,7 @@ final class GeneratedOperators implements AutoCloseable {
         int size = blueprint.replicas();
         Scenario scenario = new Scenario(
                 OperatorPlan.of(type),
-                List.of(manifest("v1", "Secret", Bodies.GIVEN_SECRET, "stringData", Map.of("value", "given-password"))),
+                given(blueprint),
                 List.of(spec(size, "1", true), spec(1, "1", false), spec(size, "2", true), spec(size - 1, "2", true)),
                 blueprint.mistakes(),
                 List.of(new Scenario.Disturbance(
@@ -184,6 +195,14 @@ final class GeneratedOperators implements AutoCloseable {
                         rollouts == Scenario.Rollouts.NAMED ? Bodies.releaseName() : "same"),
                 sharded));
         return new Subject(blueprint, new Explorer(withoutSpring, scenario, coverage));
+    }
+
+    private static List<ObjectNode> given(Blueprint blueprint) {
+        ObjectNode secret =
+                manifest("v1", "Secret", Bodies.GIVEN_SECRET, "stringData", Map.of("value", "given-password"));
+        ObjectNode inTarget = secret.deepCopy();
+        inTarget.withObjectProperty("metadata").put("namespace", Testbed.TARGET_PREFIX + Testbed.NAMESPACE);
+        return blueprint.findTargetMethod().isPresent() ? List.of(secret, inTarget) : List.of(secret);
     }
 
     private static List<Scenario.Release> releases(Blueprint blueprint) {

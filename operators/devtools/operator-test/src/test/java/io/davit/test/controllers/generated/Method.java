@@ -34,6 +34,13 @@ record Method(String name, Form form, List<String> attributes, String target, Li
         return new Method(name, form, attributes, target, others);
     }
 
+    /** Returns a copy whose objects are in the target that another method selects. */
+    Method in(String targetMethod) {
+        List<String> all = new ArrayList<>(attributes);
+        all.add("in = \"" + targetMethod + '"');
+        return new Method(name, form, List.copyOf(all), target, parameters);
+    }
+
     String toJava() {
         List<String> values = new ArrayList<>(attributes);
         if (form.role == Role.DESIRED || form.role == Role.PARTIAL || !target.isEmpty()) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.test.OperatorTest;
 import io.davit.test.fault.ExplorationBudget;
+import io.davit.test.lifecycle.Exploration;
 import io.davit.test.lifecycle.Testbed;
 import java.io.IOException;
 import java.io.InputStream;
@@ -104,7 +105,11 @@ class PlantedFaultsTest {
             AutoCloseable planted = fault.plant(directory);
             try (planted;
                     GeneratedOperators operators = new GeneratedOperators(testbed, context)) {
-                Optional<String> finding = explore(operators);
+                Optional<String> finding = explore(
+                        operators,
+                        fault.file().startsWith("reconcile/placement/")
+                                ? GeneratedOperators.TARGET_SEEDS
+                                : GeneratedOperators.SEEDS);
                 System.out.printf("%-32s %s%n", fault.name(), finding.orElse("not found"));
                 if (finding.isEmpty()) {
                     missed.add(fault.name());
@@ -115,12 +120,13 @@ class PlantedFaultsTest {
         assertThat(missed).as("the faults that were not found").hasSizeLessThanOrEqualTo(faults.size() / 10);
     }
 
-    private static Optional<String> explore(GeneratedOperators operators) {
-        for (int seed = 1; seed <= GeneratedOperators.SEEDS; seed++) {
-            Optional<String> report = operators.run(seed, () -> new ExplorationBudget(Duration.ZERO));
+    private static Optional<String> explore(GeneratedOperators operators, String ranges) {
+        long[] seeds = Exploration.parse(ranges).toArray();
+        for (int index = 0; index < seeds.length; index++) {
+            Optional<String> report = operators.run(seeds[index], () -> new ExplorationBudget(Duration.ZERO));
             if (report.isPresent()) {
                 return Optional.of("%2d lifecycles. %s"
-                        .formatted(seed, report.get().lines().findFirst().orElseThrow()));
+                        .formatted(index + 1, report.get().lines().findFirst().orElseThrow()));
             }
         }
         return Optional.empty();
