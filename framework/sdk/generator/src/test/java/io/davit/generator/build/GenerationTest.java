@@ -186,7 +186,7 @@ class GenerationTest {
         generate();
         assertThat(listFiles("manifests")).noneMatch(file -> file.startsWith("targets"));
         Files.delete(projectDirectory.resolve("classes/io/davit/generator/samples/webpage/WebPages.class"));
-        copyClasses("io.davit.generator.samples.target.RemotePages");
+        copyClasses("io.davit.generator.samples.remote.RemotePages");
 
         generate();
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.generator.rbac.RbacGenerator;
-import io.davit.generator.samples.target.RemotePages;
+import io.davit.generator.samples.remote.RemotePages;
 import io.davit.generator.template.ChartRenderer;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.davit.generator.rbac;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.generator.Samples;
-import io.davit.generator.samples.target.RemotePages;
+import io.davit.generator.samples.remote.RemotePages;
 import io.davit.generator.samples.webpage.WebPage;
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
