@@ -40,5 +40,5 @@ standalone:
 
   # Whether several replicas get the budget that podDisruptionBudget describes, even if that is not enabled.
   podDisruptionBudget: true
-  # Whether the pods get a token for this cluster. The release grants their service account no permissions.
+  # Whether the pods get a token for this cluster. They always do for a target with inCluster, and have no other permissions.
   automountServiceAccountToken: false
