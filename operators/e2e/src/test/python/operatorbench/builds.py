@@ -121,6 +121,7 @@ def generated_crds() -> list[bytes]:
 def _chart_options() -> str:
     """Returns the chart's javaOptions, and what the JVM would derive from the container's memory limit."""
     values = (PROJECT / "target/davit/chart/values.yaml").read_text()
-    (limit,) = re.findall(r"^  limits:\s+memory: (\d+)Mi", values, re.MULTILINE)
+    ((amount, unit),) = re.findall(r"^  limits:\s+memory: (\d+)([MG])i", values, re.MULTILINE)
+    limit = int(amount) * (1024 if unit == "G" else 1)
     (options,) = re.findall(r"^javaOptions: (.*)", values, re.MULTILINE)
-    return f"{options} -XX:MaxRAM={limit}m" + (" -XX:+UseSerialGC" if int(limit) < 1792 else "")
+    return f"{options} -XX:MaxRAM={limit}m" + (" -XX:+UseSerialGC" if limit < 1792 else "")
