@@ -96,7 +96,7 @@ final class LifecycleGenerator {
         for (int episodes = count; episodes > 0; episodes--) {
             addEpisode(episodes == 1);
         }
-        if (scenario.hasTarget() && dice.percent(35)) {
+        if (scenario.hasTarget() && seed % 5 < 2) {
             events.add(Event.whenIdle(failTarget()));
             events.add(Event.whenIdle(new Action.Delete()));
             events.add(Event.whenIdle(new Action.Wait(Duration.ofSeconds(5))));
