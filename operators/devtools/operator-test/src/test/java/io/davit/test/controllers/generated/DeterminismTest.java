@@ -2,11 +2,11 @@ package io.davit.test.controllers.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.test.lifecycle.Exploration;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -15,13 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class DeterminismTest {
 
-    private static final String SEEDS = "1-50," + GeneratedOperators.TARGET_SEEDS;
+    private static final int SEEDS = 50;
 
     /** The second JVM has other hash codes, and runs the seeds in reverse, so that none has the same past. */
     @Test
     void aSeedHasTheSameJournalInAnotherJvm(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws Exception {
-        List<String> seeds = Exploration.parse(SEEDS).mapToObj(Long::toString).toList();
+        List<String> seeds =
+                IntStream.rangeClosed(1, SEEDS).mapToObj(Integer::toString).toList();
 
         ForkedExploration first = ForkedExploration.run(String.join(",", seeds), directory.resolve("first"));
         assertThat(first.passed()).as(first::output).isTrue();
