@@ -28,7 +28,8 @@ def build(name: str, starter: str) -> Program:
     shutil.rmtree(PROJECT, ignore_errors=True)
     run(CHECKOUT / "davit", "new", "--standalone", PROJECT)
     pom = PROJECT / "pom.xml"
-    pom.write_text(pom.read_text().replace(STARTER, starter))
+    source = pom.read_text().replace(STARTER, starter)
+    pom.write_text(source if starter == STARTER else source.replace("standaloneChart>true<", "standaloneChart>false<"))
     program = build_image(WORK / name, [], aot_cache=True)
     return program._replace(environment={"JAVA_TOOL_OPTIONS": program.environment["JAVA_TOOL_OPTIONS"]})
 
