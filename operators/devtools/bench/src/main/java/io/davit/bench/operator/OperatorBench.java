@@ -19,7 +19,8 @@ public final class OperatorBench {
     /** With fewer objects, their heap usage is lost in the noise. */
     private static final int MIN_RESOURCES_FOR_HEAP_MEASUREMENT = 5_000;
 
-    private static final int MAX_RESOURCES_IN_TARGET = 500;
+    /** The comparison with a target edits one in this many resources, because it does so in many rounds. */
+    private static final int TARGET_SAMPLE = 20;
 
     private OperatorBench() {}
 
@@ -45,7 +46,7 @@ public final class OperatorBench {
         Result annotated = new BenchmarkRound(config, displayName(BenchmarkedOperator.ANNOTATED), resources)
                 .run(BenchmarkedOperator.ANNOTATED);
         progress.println("  a target");
-        TargetComparison.Costs costs = new TargetComparison(config, Math.min(resources, MAX_RESOURCES_IN_TARGET)).run();
+        TargetComparison.Costs costs = new TargetComparison(config, resources / TARGET_SAMPLE).run();
         return String.format(Locale.ROOT, "%-38s %10s %18s %7s%n", "", "annotated", "java-operator-sdk", "ratio")
                 + formatRow(
                         resources + " resources reconciled, per s",

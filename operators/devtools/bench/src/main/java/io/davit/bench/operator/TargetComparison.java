@@ -34,7 +34,7 @@ final class TargetComparison {
     private static final String PLACED = "placed";
     private static final String UNMANAGED = "unmanaged";
     private static final String PREFIX = "target-";
-    private static final int ROUNDS = 21;
+    private static final int ROUNDS = 15;
     private static final int WARM_UP_ROUNDS = 10;
 
     private final Config config;

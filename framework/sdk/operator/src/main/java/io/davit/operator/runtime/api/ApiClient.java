@@ -81,7 +81,7 @@ public final class ApiClient {
         this(
                 new RequestSender(client, kubernetesJson.mapper(), timeout, supervisor),
                 kubernetesJson,
-                new Reachability(platform),
+                new Reachability(platform, client.getMasterUrl()),
                 new ConcurrentHashMap<>(),
                 null,
                 () -> "");

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.api;
 
+import java.net.URL;
 import io.davit.operator.runtime.schedule.Platform;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -20,9 +21,11 @@ final class Reachability {
 
     private final ReentrantLock probeLock = new ReentrantLock();
     private final Platform platform;
+    private final URL server;
     private long lastResponseNanos;
 
-    Reachability(Platform platform) {
+    Reachability(Platform platform, URL server) {
+        this.server = server;
         this.platform = platform;
         this.lastResponseNanos = platform.nanoTime();
     }
@@ -53,7 +56,7 @@ final class Reachability {
         }
     }
 
-    private static boolean probeSucceeds(Runnable probe) throws InterruptedException {
+    private boolean probeSucceeds(Runnable probe) throws InterruptedException {
         try {
             probe.run();
             return true;
@@ -64,7 +67,7 @@ final class Reachability {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            LOG.warn("The API server is unreachable, retrying: {}", e.getMessage());
+            LOG.warn("The API server at {} is unreachable, retrying: {}", server, e.getMessage());
             return false;
         }
     }
