@@ -1,5 +1,7 @@
 package io.davit.apiserver.metrics;
 
+import java.util.stream.Stream;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import io.davit.apiserver.discovery.DocumentResponse;
 import io.davit.apiserver.discovery.Health;
 import io.davit.registry.metrics.AuditMetrics;
@@ -47,7 +49,8 @@ public final class Exposition {
         PrometheusRegistry cached = registry;
         if (cached == null) {
             cached = new PrometheusRegistry();
-            registerServerMetricsIn(cached);
+            serverCollectors().forEach(cached::register);
+            cached.register(new StoredObjectsCollector(catalog));
             cached.register(new ObjectMemoryCollector(catalog.memory()));
             ProcessMetrics.builder().register(cached);
             JvmMemoryMetrics.builder().register(cached);
@@ -58,12 +61,17 @@ public final class Exposition {
         return cached;
     }
 
-    /** Adds the metrics of the server and its store to a registry. They name no namespace, because its endpoint may be public. */
+    /**
+     * Adds the metrics of the server and its store to an application's registry. They name no namespace, because its endpoint
+     * may be public, and have no buckets, which would add about ten thousand series.
+     */
     public void registerServerMetricsIn(PrometheusRegistry target) {
-        target.register(Metric.collectorOf(Metrics.ALL));
-        target.register(Metric.collectorOf(AuditMetrics.ALL));
-        target.register(Metric.collectorOf(FlowControlMetrics.ALL));
+        serverCollectors().map(BucketlessCollector::new).forEach(target::register);
         target.register(new StoredObjectsCollector(catalog));
+    }
+
+    private static Stream<MultiCollector> serverCollectors() {
+        return Stream.of(Metrics.ALL, AuditMetrics.ALL, FlowControlMetrics.ALL).map(Metric::collectorOf);
     }
 
     /** Renders the current values. */
