@@ -156,7 +156,7 @@ class StandaloneApplicationTest {
         eventually(() -> assertThat(
                         shop.context.getBean(PrometheusMeterRegistry.class).scrape())
                 .containsPattern("apiserver_request_duration_seconds_sum.*resource=.databases")
-.doesNotContain("apiserver_request_duration_seconds_bucket")
+                .doesNotContain("apiserver_request_duration_seconds_bucket")
                 .containsPattern("etcd_request_duration_seconds_count.*resource=.databases")
                 .containsPattern("apiserver_resource_objects.*resource=.databases")
                 .containsPattern("davit_server_store_requests_total [1-9]")

@@ -1,7 +1,5 @@
 package io.davit.apiserver.metrics;
 
-import java.util.stream.Stream;
-import io.prometheus.metrics.model.registry.MultiCollector;
 import io.davit.apiserver.discovery.DocumentResponse;
 import io.davit.apiserver.discovery.Health;
 import io.davit.registry.metrics.AuditMetrics;
@@ -16,11 +14,13 @@ import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmThreadsMetrics;
 import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -81,7 +81,7 @@ public final class ApiClient {
         this(
                 new RequestSender(client, kubernetesJson.mapper(), timeout, supervisor),
                 kubernetesJson,
-                new Reachability(platform, client.getMasterUrl()),
+                new Reachability(platform),
                 new ConcurrentHashMap<>(),
                 null,
                 () -> "");
@@ -461,7 +461,8 @@ public final class ApiClient {
 
     /** Blocks until the API server has responded to any request since the given {@link Platform#nanoTime()}. */
     public void awaitReachable(long sinceNanos) throws InterruptedException {
-        reachabilityProbe.awaitResponse(sinceNanos, () -> readBytes("/version", JSON_MEDIA_TYPE));
+        reachabilityProbe.awaitResponse(
+                sinceNanos, requestSender.client().getMasterUrl(), () -> readBytes("/version", JSON_MEDIA_TYPE));
     }
 
     /** Replaces the object's managed fields with a digest of the fields that the manager applied. */

@@ -1,8 +1,8 @@
 package io.davit.operator.runtime.api;
 
-import java.net.URL;
 import io.davit.operator.runtime.schedule.Platform;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.URL;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
@@ -21,11 +21,9 @@ final class Reachability {
 
     private final ReentrantLock probeLock = new ReentrantLock();
     private final Platform platform;
-    private final URL server;
     private long lastResponseNanos;
 
-    Reachability(Platform platform, URL server) {
-        this.server = server;
+    Reachability(Platform platform) {
         this.platform = platform;
         this.lastResponseNanos = platform.nanoTime();
     }
@@ -40,11 +38,11 @@ final class Reachability {
      * @param sinceNanos responses before this {@link Platform#nanoTime()} are ignored
      * @param probe a cheap probe request
      */
-    void awaitResponse(long sinceNanos, Runnable probe) throws InterruptedException {
+    void awaitResponse(long sinceNanos, URL server, Runnable probe) throws InterruptedException {
         probeLock.lockInterruptibly();
         try {
             while (lastResponseNanos - sinceNanos < 0) {
-                if (probeSucceeds(probe)) {
+                if (probeSucceeds(server, probe)) {
                     lastResponseNanos = platform.nanoTime();
                 } else {
                     platform.sleep(Duration.ofMillis(
@@ -56,7 +54,7 @@ final class Reachability {
         }
     }
 
-    private boolean probeSucceeds(Runnable probe) throws InterruptedException {
+    private static boolean probeSucceeds(URL server, Runnable probe) throws InterruptedException {
         try {
             probe.run();
             return true;
