@@ -30,12 +30,16 @@ final class TargetComparison {
     /** The median CPU time of one change, in microseconds. */
     record Costs(double inTarget, double atHome) {}
 
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String HOME = "at-home";
     private static final String PLACED = "placed";
     private static final String UNMANAGED = "unmanaged";
     private static final String PREFIX = "target-";
-    private static final int ROUNDS = 15;
-    private static final int WARM_UP_ROUNDS = 10;
+
+    /** With the warm-up, this stays below the writes per minute at which an operator suspects a loop. */
+    private static final int ROUNDS = 11;
+
+    private static final int WARM_UP_ROUNDS = 7;
 
     private final Config config;
     private final int resources;
@@ -110,7 +114,11 @@ final class TargetComparison {
             parcel.setSpec(new Parcel.Spec("change " + round));
             client.resource(parcel).inNamespace(namespace).serverSideApply();
         });
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         do {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IllegalStateException("the changes in the namespace " + namespace + " were not reconciled");
+            }
             Thread.sleep(50);
         } while (!done.getAsBoolean());
         return cpuTime().minus(before).toNanos() / 1e3 / resources;
