@@ -36,9 +36,7 @@ final class TargetComparison {
     private static final String UNMANAGED = "unmanaged";
     private static final String PREFIX = "target-";
 
-    /** With the warm-up, this stays below the writes per minute at which an operator suspects a loop. */
     private static final int ROUNDS = 11;
-
     private static final int WARM_UP_ROUNDS = 7;
 
     private final Config config;

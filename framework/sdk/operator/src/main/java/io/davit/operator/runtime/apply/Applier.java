@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +89,7 @@ public final class Applier {
                 }
                 throw e;
             }
-            recordApply(cacheKey, manifest, created, true);
+            recordApply(cacheKey, desired, manifest, created, true);
             return new ApplyResult<>(created, ApplyResult.Outcome.CREATED, List.of());
         }
         requireAdoptable(live, desired);
@@ -100,13 +101,13 @@ public final class Applier {
         if (previousHistory == null
                 && !ReplicaHandover.mayNeedStart(manifest.tree(), live)
                 && dryRunShowsNoChange(kind, manifest, live)) {
-            recordApply(cacheKey, manifest, live, false);
+            recordApply(cacheKey, desired, manifest, live, false);
             return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
         }
         List<String> fields = FieldDiff.findChangedPaths(manifest.tree(), api.tree(live));
         if (previousHistory != null
                 && previousHistory.exceedsWriteLimit(
-                        MAX_WRITES_PER_MINUTE, api.platform().nanoTime())) {
+                        MAX_WRITES_PER_MINUTE, api.platform().nanoTime(), generationOf(desired))) {
             throw new WriteLoopException(
                     describeWriteLoop(kind, manifest, previousHistory, fields, desired.methodName()));
         }
@@ -129,7 +130,7 @@ public final class Applier {
             } else if (callsForRecreation(e, manifest, live, desired.settings())) {
                 Manifest replacement = buildManifest(desired, null);
                 T created = recreate(kind, replacement, live, desired);
-                recordApply(cacheKey, replacement, created, true);
+                recordApply(cacheKey, desired, replacement, created, true);
                 return new ApplyResult<>(created, ApplyResult.Outcome.CREATED, fields);
             } else {
                 throw e;
@@ -139,7 +140,7 @@ public final class Applier {
         boolean same = response.getMetadata()
                 .getResourceVersion()
                 .equals(live.getMetadata().getResourceVersion());
-        recordApply(cacheKey, manifest, response, !same);
+        recordApply(cacheKey, desired, manifest, response, !same);
         return new ApplyResult<>(response, same ? ApplyResult.Outcome.UNCHANGED : ApplyResult.Outcome.CHANGED, fields);
     }
 
@@ -218,7 +219,7 @@ public final class Applier {
             // The API server stores this object as it is sent, so a later difference is a change and needs no dry run.
             historyByObject.computeIfAbsent(
                     cacheKey,
-                    any -> new ApplyHistory(applied, applied, 0, api.platform().nanoTime()));
+                    any -> new ApplyHistory(applied, applied, 0, api.platform().nanoTime(), 0));
             return true;
         }
         ApplyHistory history = historyByObject.get(cacheKey);
@@ -335,15 +336,21 @@ public final class Applier {
         }
     }
 
-    private void recordApply(String cacheKey, Manifest manifest, HasMetadata result, boolean written) {
+    private void recordApply(
+            String cacheKey, DesiredObject<?> object, Manifest manifest, HasMetadata result, boolean written) {
+        long generation = generationOf(object);
         long desired = manifest.digest();
         long applied = stateOf(result, manifest);
         long now = api.platform().nanoTime();
         historyByObject.compute(
                 cacheKey,
                 (any, previousHistory) -> previousHistory == null
-                        ? new ApplyHistory(desired, applied, written ? 1 : 0, now)
-                        : previousHistory.afterApply(desired, applied, written, now));
+                        ? new ApplyHistory(desired, applied, written ? 1 : 0, now, generation)
+                        : previousHistory.afterApply(desired, applied, written, now, generation));
+    }
+
+    private static long generationOf(DesiredObject<?> desired) {
+        return Objects.requireNonNullElse(desired.resource().getMetadata().getGeneration(), 0L);
     }
 
     private <T extends HasMetadata> String describeWriteLoop(

@@ -66,6 +66,19 @@ class TargetObjectsTest extends TargetFixture {
     }
 
     @Test
+    void takesNoSeriesOfEditsForAWriteLoop() {
+        start(Sites.class);
+        createReady("a", "eu");
+
+        for (int edit = 0; edit < 25; edit++) {
+            patch("a", "{'spec': {'image': 'v%d'}}".formatted(edit));
+            awaitReady("a");
+        }
+
+        assertThat(textOf(eu, "a")).isEqualTo("v24");
+    }
+
+    @Test
     void writesNothingAfterARestart() {
         start(Sites.class);
         createReady("a", "eu");
