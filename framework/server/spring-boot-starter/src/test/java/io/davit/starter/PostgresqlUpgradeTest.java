@@ -28,7 +28,7 @@ import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Opens the output of {@code pg_dump} for a store that {@code davit up} of release ae011381 has written. It has the server's
+ * Opens the output of {@code pg_dump} for a store that {@code davit up} of a release has written. It has the server's
  * keys, a ConfigMap, an updated Secret and a deleted one.
  */
 @Tag("e2e")
@@ -44,34 +44,50 @@ class PostgresqlUpgradeTest {
     @Test
     void keepsTheKeysAndObjectsOfAnEarlierReleaseAndEncryptsItsSecrets() throws IOException {
         try (LocalPostgresql postgresql = LocalPostgresql.start()) {
-            postgresql.loadDump(unpackDump().toString());
+            postgresql.loadDump(unpackDump("ae011381").toString());
             assertThat(postgresql.sql(ALL_VALUES)).contains(SECRET_VALUES);
-            ApplicationContextRunner runner = new ApplicationContextRunner()
-                    .withConfiguration(AutoConfigurations.of(DavitServerAutoConfiguration.class))
-                    .withPropertyValues(
-                            "davit.server.port=0",
-                            "davit.server.postgresql.enabled=true",
-                            "spring.datasource.url=" + postgresql.url());
+            ApplicationContextRunner application = applicationOn(postgresql);
 
-            runner.withPropertyValues("davit.server.postgresql.passphrase=another-passphrase")
-                    .run(context -> assertThat(context).getFailure().hasStackTraceContaining("does not decrypt"));
-
-            ApplicationContextRunner application =
-                    runner.withPropertyValues("davit.server.postgresql.passphrase=a-passphrase-for-tests");
             application.withPropertyValues("davit.server.keep-history=2s").run(context -> {
-                assertServesTheDump(context.getBean(DavitServer.class));
+                assertServesTheDump("ae011381", context.getBean(DavitServer.class));
                 Await.atMost(Duration.ofMinutes(1))
                         .untilAsserted(() -> assertThat(postgresql.sql(ALL_VALUES))
                                 .contains("settings")
                                 .doesNotContain(SECRET_VALUES));
             });
-            application.run(context -> assertServesTheDump(context.getBean(DavitServer.class)));
+            application.run(context -> assertServesTheDump("ae011381", context.getBean(DavitServer.class)));
         }
     }
 
-    private static void assertServesTheDump(DavitServer server) throws IOException {
+    @Test
+    void decryptsTheSecretsThatAnEarlierReleaseHasEncrypted() throws IOException {
+        try (LocalPostgresql postgresql = LocalPostgresql.start()) {
+            postgresql.loadDump(unpackDump("ba523a39").toString());
+            assertThat(postgresql.sql(ALL_VALUES)).contains("settings").doesNotContain(SECRET_VALUES);
+
+            applicationOn(postgresql)
+                    .run(context -> assertServesTheDump("ba523a39", context.getBean(DavitServer.class)));
+
+            assertThat(postgresql.sql(ALL_VALUES)).doesNotContain(SECRET_VALUES);
+        }
+    }
+
+    /** Returns an application with the dump's passphrase, after one with another passphrase has failed to start. */
+    private static ApplicationContextRunner applicationOn(LocalPostgresql postgresql) {
+        ApplicationContextRunner runner = new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(DavitServerAutoConfiguration.class))
+                .withPropertyValues(
+                        "davit.server.port=0",
+                        "davit.server.postgresql.enabled=true",
+                        "spring.datasource.url=" + postgresql.url());
+        runner.withPropertyValues("davit.server.postgresql.passphrase=another-passphrase")
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("does not decrypt"));
+        return runner.withPropertyValues("davit.server.postgresql.passphrase=a-passphrase-for-tests");
+    }
+
+    private static void assertServesTheDump(String release, DavitServer server) throws IOException {
         assertThat(Pem.certificates(List.of(server.options().keyring().authority())))
-                .isEqualTo(new ClassPathResource("ae011381/ca.crt").getContentAsString(UTF_8));
+                .isEqualTo(new ClassPathResource(release + "/ca.crt").getContentAsString(UTF_8));
         assertThat(get(server, "secrets", "payments").at("/data/token").asString())
                 .isEqualTo(base64("second-value"));
         assertThat(get(server, "configmaps", "settings").at("/data/a").asString())
@@ -85,10 +101,10 @@ class PostgresqlUpgradeTest {
     }
 
     /** PostgreSQL's programs may run as another user. */
-    private Path unpackDump() throws IOException {
+    private Path unpackDump(String release) throws IOException {
         Path file = temp.resolve("dump.sql");
         try (InputStream in =
-                new GZIPInputStream(new ClassPathResource("ae011381/postgresql.sql.gz").getInputStream())) {
+                new GZIPInputStream(new ClassPathResource(release + "/postgresql.sql.gz").getInputStream())) {
             Files.copy(in, file);
         }
         Files.setPosixFilePermissions(temp, PosixFilePermissions.fromString("rwx--x--x"));

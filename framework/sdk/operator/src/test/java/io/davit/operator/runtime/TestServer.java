@@ -36,11 +36,17 @@ public final class TestServer implements AutoCloseable {
     private static final String ADMIN_TOKEN = "test-token";
     private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Store store = MemoryStore.create();
+    private final Store store;
     private DavitServer server;
     private final KubernetesClient client;
 
     public TestServer() {
+        this(MemoryStore.create());
+    }
+
+    /** @param store is closed with the server */
+    TestServer(Store store) {
+        this.store = store;
         StaticToken admin = new StaticToken(ADMIN_TOKEN, new Caller("admin", "", List.of("system:masters"), Map.of()));
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         server = DavitServer.start(DavitServerOptions.of(store, keyring).withTokens(List.of(admin)));
