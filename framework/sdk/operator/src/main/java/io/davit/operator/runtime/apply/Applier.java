@@ -14,9 +14,9 @@ import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +32,6 @@ public final class Applier {
 
     /** A {@code resourceVersion} that no object has, so an apply with it succeeds only if the object does not exist. */
     private static final String CREATE_ONLY_RESOURCE_VERSION = "1";
-
-    private static final int MAX_WRITES_PER_MINUTE = 20;
 
     private final ApiClient api;
     private final OwnershipMetadata ownershipMetadata;
@@ -105,11 +103,14 @@ public final class Applier {
             return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
         }
         List<String> fields = FieldDiff.findChangedPaths(manifest.tree(), api.tree(live));
-        if (previousHistory != null
-                && previousHistory.exceedsWriteLimit(
-                        MAX_WRITES_PER_MINUTE, api.platform().nanoTime(), generationOf(desired))) {
-            throw new WriteLoopException(
-                    describeWriteLoop(kind, manifest, previousHistory, fields, desired.methodName()));
+        if (previousHistory != null) {
+            Duration delay = previousHistory.rate().delay(api.platform().nanoTime());
+            if (delay.isPositive()
+                    && !previousHistory.explains(
+                            manifest.digest(), desired.inputs().getAsLong())) {
+                throw new WriteLoopException(
+                        describeWriteLoop(kind, manifest, previousHistory, fields, desired.methodName()), delay);
+            }
         }
         ObjectNode body = previousResult == null
                 ? manifest.withUidPrecondition(live)
@@ -217,9 +218,7 @@ public final class Applier {
         long applied = stateOf(live, manifest);
         if (applied == manifest.digest()) {
             // The API server stores this object as it is sent, so a later difference is a change and needs no dry run.
-            historyByObject.computeIfAbsent(
-                    cacheKey,
-                    any -> new ApplyHistory(applied, applied, 0, api.platform().nanoTime(), 0));
+            historyByObject.computeIfAbsent(cacheKey, any -> new ApplyHistory(applied, applied, WriteRate.NONE));
             return true;
         }
         ApplyHistory history = historyByObject.get(cacheKey);
@@ -338,19 +337,16 @@ public final class Applier {
 
     private void recordApply(
             String cacheKey, DesiredObject<?> object, Manifest manifest, HasMetadata result, boolean written) {
-        long generation = generationOf(object);
-        long desired = manifest.digest();
-        long applied = stateOf(result, manifest);
-        long now = api.platform().nanoTime();
-        historyByObject.compute(
-                cacheKey,
-                (any, previousHistory) -> previousHistory == null
-                        ? new ApplyHistory(desired, applied, written ? 1 : 0, now, generation)
-                        : previousHistory.afterApply(desired, applied, written, now, generation));
-    }
-
-    private static long generationOf(DesiredObject<?> desired) {
-        return Objects.requireNonNullElse(desired.resource().getMetadata().getGeneration(), 0L);
+        ApplyHistory before = historyByObject.get(cacheKey);
+        WriteRate rate = before == null
+                ? WriteRate.NONE
+                : written
+                        ? before.rateAfterWrite(
+                                manifest.digest(),
+                                object.inputs().getAsLong(),
+                                api.platform().nanoTime())
+                        : before.rate();
+        historyByObject.put(cacheKey, new ApplyHistory(manifest.digest(), stateOf(result, manifest), rate));
     }
 
     private <T extends HasMetadata> String describeWriteLoop(

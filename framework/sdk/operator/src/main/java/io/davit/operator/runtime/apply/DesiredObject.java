@@ -5,6 +5,7 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param previousResult the live objects that the method received, or null if it does not take them
  * @param methodName the method's name for messages
+ * @param inputs computes a digest of what the method's result may depend on
  */
 public record DesiredObject<T extends HasMetadata>(
         T object,
@@ -20,6 +22,7 @@ public record DesiredObject<T extends HasMetadata>(
         ComponentSettings settings,
         @Nullable List<? extends HasMetadata> previousResult,
         String methodName,
+        LongSupplier inputs,
         InformerCache<T> cache) {
 
     /** Returns whether the method returned a live object that it had received, which means "leave it as it is". */
@@ -37,11 +40,12 @@ public record DesiredObject<T extends HasMetadata>(
                 settings,
                 live == null ? List.of() : List.of(live),
                 methodName,
+                inputs,
                 cache);
     }
 
     public DesiredObject<T> withRecreation(boolean recreate, Desired.Cascade cascade) {
         ComponentSettings other = settings.withRecreation(recreate, cascade);
-        return new DesiredObject<>(object, key, resource, other, previousResult, methodName, cache);
+        return new DesiredObject<>(object, key, resource, other, previousResult, methodName, inputs, cache);
     }
 }

@@ -1,14 +1,20 @@
 package io.davit.operator.runtime.apply;
 
-/**
- * Thrown if another client reverts every write to an object, or a method returns a different result each time. Writes
- * are suspended for a while.
- */
-public final class WriteLoopException extends RuntimeException {
+import java.time.Duration;
 
+/** Postpones a write, because another client reverts each one, or because a method returns a different result each time. */
+public final class WriteLoopException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    WriteLoopException(String message) {
+    private final Duration delay;
+
+    WriteLoopException(String message, Duration delay) {
         super(message);
+        this.delay = delay;
+    }
+
+    /** Returns how long the write must wait. */
+    public Duration delay() {
+        return delay;
     }
 }

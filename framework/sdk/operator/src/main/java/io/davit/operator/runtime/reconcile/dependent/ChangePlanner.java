@@ -18,6 +18,7 @@ import io.davit.operator.runtime.apply.Ownership;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.reconcile.step.ArgumentDigest;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.reconcile.step.Permit;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Calls a {@code @Desired} method, validates its result and compares it with the caches. It sends no request. */
 public record ChangePlanner(
@@ -58,6 +60,7 @@ public record ChangePlanner(
         previousHashes.forEach((object, hash) -> requireUnmodified(object, hash, method));
 
         List<HasMetadata> previous = step.hasPreviousResultParameter() ? List.copyOf(previousHashes.keySet()) : null;
+        SingletonSupplier<Long> inputs = SingletonSupplier.of(() -> ArgumentDigest.ofSources(api, plan, step, scope));
         Map<ObjectId, DesiredObject<?>> desired = new LinkedHashMap<>();
         for (Object each : Arguments.asList(result)) {
             if (!(each instanceof HasMetadata returned)) {
@@ -87,7 +90,7 @@ public record ChangePlanner(
             }
             if (desired.put(
                             new ObjectId(object.getClass(), key),
-                            new DesiredObject<>(object, key, owner, settings, previous, method, cache))
+                            new DesiredObject<>(object, key, owner, settings, previous, method, inputs::obtain, cache))
                     != null) {
                 throw new InvalidResultException(
                         "%s returned two objects named %s; give them names".formatted(method, key));

@@ -366,6 +366,13 @@ final class Hold {
     private DesiredObject<?> keep(Step step, HasMetadata live) {
         heldMethods.add(step);
         return new DesiredObject<>(
-                live, Key.of(live), owner, ComponentSettings.of(plan, step), List.of(live), step.name(), cacheOf(live));
+                live,
+                Key.of(live),
+                owner,
+                ComponentSettings.of(plan, step),
+                List.of(live),
+                step.name(),
+                () -> 0,
+                cacheOf(live));
     }
 }

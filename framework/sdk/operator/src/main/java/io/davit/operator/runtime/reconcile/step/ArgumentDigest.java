@@ -1,10 +1,16 @@
 package io.davit.operator.runtime.reconcile.step;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.davit.operator.Done;
 import io.davit.operator.Outcome;
 import io.davit.operator.plan.Input;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Digest;
@@ -15,18 +21,75 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Detects changed arguments by their content, without relying on {@code equals}. */
 public final class ArgumentDigest {
-    private ArgumentDigest() {}
+    private final ArrayNode parts = JsonNodeFactory.instance.arrayNode();
+    private final Function<HasMetadata, List<JsonNode>> identity;
+
+    private ArgumentDigest(Function<HasMetadata, List<JsonNode>> identity) {
+        this.identity = identity;
+    }
 
     /** Returns a hash of the resource's spec, labels and annotations, and of the results of other methods. */
     public static long compute(ApiClient api, Arguments resolved) {
-        Step step = resolved.step();
-        Object[] arguments = resolved.toArray();
-        ArrayNode parts = JsonNodeFactory.instance.arrayNode();
-        HasMetadata resource = (HasMetadata) arguments[0];
+        return new ArgumentDigest(ArgumentDigest::versionOf).of(api, resolved);
+    }
+
+    /**
+     * Like {@link #compute(ApiClient, Arguments)}, but for storing in the resource. That write must not change the
+     * digest of another resource that refers to this one, so an object counts by its content.
+     */
+    public static long computeForStorage(ApiClient api, Arguments resolved) {
+        return new ArgumentDigest(object -> contentOf(api, object)).of(api, resolved);
+    }
+
+    /** Returns a hash of one method's result. */
+    public static long compute(Object result) {
+        ArgumentDigest digest = new ArgumentDigest(ArgumentDigest::versionOf);
+        digest.addArgument(result, digest.parts);
+        return Digest.compute(digest.parts);
+    }
+
+    /**
+     * Returns a hash of what a method's result may depend on. A derived value counts by its own inputs, because it could
+     * differ on every call.
+     */
+    public static long ofSources(ApiClient api, OperatorPlan plan, Step step, StepScope scope) {
+        ArgumentDigest digest = new ArgumentDigest(ArgumentDigest::versionOf);
+        digest.addResource(api, scope.resource());
+        for (Step source : MethodWalk.ofInputs(plan, step, each -> each.role() == Role.DERIVED)
+                .steps()) {
+            Object result = switch (scope.resultOf(source.name())) {
+                case StepResult.Objects found -> found.objects();
+                case StepResult.Absent absent -> absent.others();
+                case StepResult.Value present -> source.role() == Role.DERIVED ? Done.INSTANCE : present.value();
+                case StepResult.InProgress running -> scope.previousResultOf(source);
+                case null, default -> null;
+            };
+            digest.addArgument(result, digest.parts);
+            digest.addArgument(scope.taskStateOf(source.name()), digest.parts);
+        }
+        return Digest.compute(digest.parts);
+    }
+
+    private long of(ApiClient api, Arguments resolved) {
+        addResource(api, resolved.resource());
+        for (int i = 1; i < resolved.values().size(); i++) {
+            Input input = resolved.step().inputs().get(i);
+            if (input instanceof Input.Result
+                    || input instanceof Input.OutcomeInput
+                    || input instanceof Input.TaskStateInput) {
+                addArgument(resolved.values().get(i), parts);
+            }
+        }
+        return Digest.compute(parts);
+    }
+
+    private void addResource(ApiClient api, HasMetadata resource) {
         if (resource instanceof CustomResource<?, ?> custom) {
             parts.add(resource.getMetadata().getGeneration()).add(api.valueTree(custom.getSpec()));
         } else {
@@ -37,37 +100,36 @@ public final class ArgumentDigest {
         }
         parts.add(api.valueTree(resource.getMetadata().getLabels()))
                 .add(api.valueTree(StateAnnotation.annotationsWithoutState(resource.getMetadata())));
-        for (int i = 1; i < arguments.length; i++) {
-            Input input = step.inputs().get(i);
-            if (input instanceof Input.Result
-                    || input instanceof Input.OutcomeInput
-                    || input instanceof Input.TaskStateInput) {
-                addArgument(arguments[i], parts);
-            }
-        }
-        return Digest.compute(parts);
     }
 
-    /** Returns a hash of one method's result. */
-    public static long compute(Object result) {
-        ArrayNode parts = JsonNodeFactory.instance.arrayNode();
-        addArgument(result, parts);
-        return Digest.compute(parts);
-    }
-
-    private static void addArgument(@Nullable Object argument, ArrayNode parts) {
+    private void addArgument(@Nullable Object argument, ArrayNode target) {
         switch (argument) {
-            case null -> parts.addNull();
-            case Optional<?> optional -> addArgument(optional.orElse(null), parts);
-            case Outcome.Success<?> success -> addArgument(success.value(), parts);
+            case null -> target.addNull();
+            case Optional<?> optional -> addArgument(optional.orElse(null), target);
+            case Outcome.Success<?> success -> addArgument(success.value(), target);
             case List<?> list -> {
-                ArrayNode items = parts.addArray();
+                ArrayNode items = target.addArray();
                 list.forEach(each -> addArgument(each, items));
             }
             case HasMetadata object
-            when object.getMetadata() instanceof ObservedMeta meta ->
-                parts.add(meta.getUid()).add(meta.getResourceVersion());
-            default -> parts.add(ResultCodec.digest(argument));
+            when object.getMetadata() instanceof ObservedMeta -> target.addAll(identity.apply(object));
+            default -> target.add(ResultCodec.digest(argument));
         }
+    }
+
+    private static List<JsonNode> versionOf(HasMetadata object) {
+        return Stream.of(object.getMetadata().getUid(), object.getMetadata().getResourceVersion())
+                .map(text -> text == null ? NullNode.getInstance() : (JsonNode) TextNode.valueOf(text))
+                .toList();
+    }
+
+    /** A webhook may stamp the annotations of a custom resource whenever its state is stored. */
+    private static List<JsonNode> contentOf(ApiClient api, HasMetadata object) {
+        ObjectNode content = api.tree(object);
+        ObjectNode metadata = content.withObjectProperty("metadata").retain("uid", "labels");
+        if (!(object instanceof CustomResource<?, ?>)) {
+            metadata.set("annotations", api.valueTree(StateAnnotation.annotationsWithoutState(object.getMetadata())));
+        }
+        return List.of(content);
     }
 }

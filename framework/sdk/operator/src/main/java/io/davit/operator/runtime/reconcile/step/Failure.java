@@ -15,7 +15,6 @@ import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,6 @@ import org.slf4j.LoggerFactory;
 public record Failure(
         Type type, Problem problem, Requeue retry, @Nullable StaleObjectException conflict) {
     private static final Logger LOG = LoggerFactory.getLogger(Failure.class);
-    private static final Duration WRITE_LOOP_RETRY_DELAY = Duration.ofMinutes(10);
 
     /** How the method failed. */
     public enum Type {
@@ -62,8 +60,8 @@ public record Failure(
             case WriteLoopException loop ->
                 new Failure(
                         Type.ERROR,
-                        new Problem(method, Severity.STALLED, "WriteLoop", messageOf(loop)),
-                        Requeue.after(WRITE_LOOP_RETRY_DELAY));
+                        new Problem(method, Severity.FAILED, "WriteLoop", messageOf(loop)),
+                        Requeue.after(loop.delay()));
             case StaleObjectException stale ->
                 new Failure(
                         Type.ERROR,
