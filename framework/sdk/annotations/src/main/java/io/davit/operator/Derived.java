@@ -12,7 +12,8 @@ import java.lang.annotation.Target;
  *
  * <p>It is called once in each reconcile, and must have no side effects. An {@link External} method that takes the value
  * is called again only when its content changes, whatever else has changed in the objects that it was derived from.
- * Return an immutable value that has a JSON form, such as a record. If the method throws, those that need the value wait.
+ * Return a value that has a JSON form, such as a record. Each method receives its own copy of the model objects and
+ * collections in it. If the method throws, those that need the value wait, and so do all that take an {@code Optional} result.
  */
 @Documented
 @Target(ElementType.METHOD)

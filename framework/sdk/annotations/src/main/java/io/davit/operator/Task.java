@@ -19,6 +19,9 @@ import java.lang.annotation.Target;
  * thread. A task that fails without throwing {@link Stalled} has the reason {@code BackoffLimitExceeded}, {@code
  * OperatorRestarted}, {@code DeadlineExceeded} or {@code Cancelled}.
  *
+ * <p>A task that takes the result of an {@link External} method runs again if that method's external resource is replaced,
+ * as for a copy of the resource in another namespace.
+ *
  * <p>A task does not start while a member is disrupted, and no ready member is disrupted until the task has finished,
  * even between its attempts.
  */

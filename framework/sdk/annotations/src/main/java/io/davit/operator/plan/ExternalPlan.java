@@ -1,6 +1,7 @@
 package io.davit.operator.plan;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.lang.reflect.Type;
@@ -107,6 +108,45 @@ public final class ExternalPlan {
     public boolean storesResult(Step step) {
         return step.role() == Role.EXTERNAL
                 && (step.hasPreviousResultParameter() || cleanupDependencyNames.contains(step.name()));
+    }
+
+    /** Returns whether a stored result can stand in for a call, because a reconciliation passes it on to another method. */
+    public boolean sharesStoredResult(Step step) {
+        return storesResult(step)
+                && plan.steps().stream()
+                        .filter(other -> other.role() != Role.CLEANUP)
+                        .flatMap(Step::inputStepNames)
+                        .anyMatch(step.name()::equals);
+    }
+
+    /**
+     * Returns the {@code @External} methods against whose work a task runs: those whose results reach it. The search ends at
+     * workloads, volumes and observations, because a task that takes these works on data that a restore brings back.
+     */
+    public List<Step> externalInputsOf(Step task) {
+        return task.inputStepNames()
+                .map(plan::step)
+                .filter(source -> !isPartOfRunningSystem(source))
+                .flatMap(source -> Stream.concat(
+                        Stream.of(source).filter(each -> each.role() == Role.EXTERNAL),
+                        externalInputsOf(source).stream()))
+                .distinct()
+                .toList();
+    }
+
+    private boolean isPartOfRunningSystem(Step step) {
+        return step.returnsWorkload()
+                || step.kinds().contains(PersistentVolumeClaim.class)
+                || step.role() == Role.OBSERVED
+                || plan.actsOnObservation(step);
+    }
+
+    /** Returns whether the operator keeps a log of its cleanups, because one of them can undo the work of a task. */
+    public boolean logsCleanups() {
+        return plan.steps(Role.TASK)
+                .flatMap(task -> externalInputsOf(task).stream())
+                .anyMatch(step -> cleanupSteps.stream()
+                        .anyMatch(cleanup -> stepsUndoneBy(cleanup).contains(step)));
     }
 
     /** Returns the methods whose Secrets or ConfigMaps the cleanups need. */

@@ -192,7 +192,7 @@ public final class ApiClient {
         return kubernetesJson.mapper();
     }
 
-    <T> T copy(T object, Class<T> type) {
+    <T> T copy(Object object, Class<T> type) {
         return kubernetesJson.mapper().convertValue(object, type);
     }
 

@@ -23,8 +23,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param namespaceSelector Label selector for the namespaces whose resources are reconciled, such as team=shop. Needs
  *     permission to list and watch namespaces.
  * @param maxConcurrentReconciles Maximum number of concurrent reconciliations.
- * @param maxConcurrentCalls Maximum number of calls in flight of each external method, together with its cleanup, in
- *     each replica and cluster. Defaults to twice max-concurrent-reconciles.
+ * @param maxConcurrentCalls Maximum number of calls in flight of each external method, in each replica and cluster.
+ *     Its cleanup has the same limit. Defaults to twice max-concurrent-reconciles.
  * @param maxConcurrentDisruptions Maximum number of an operator's resources that a paced rollout updates at once. Without
  *     paced rollouts, it limits those whose guarded members are disrupted, in each replica.
  * @param cacheSyncTimeout Timeout for the initial sync of an informer cache.

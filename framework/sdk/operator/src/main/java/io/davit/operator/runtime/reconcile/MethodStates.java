@@ -11,4 +11,8 @@ import java.util.Map;
  * @param tasks by method name
  */
 record MethodStates(
-        ExternalState external, Map<String, TaskMethod> tasks, MemberMemory members, LastAcceptedSpec acceptedSpec) {}
+        ExternalState external,
+        Map<String, TaskMethod> tasks,
+        MemberMemory members,
+        LastAcceptedSpec acceptedSpec,
+        PresumedReadiness presumedReadiness) {}

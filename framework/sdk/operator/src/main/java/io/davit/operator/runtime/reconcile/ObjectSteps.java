@@ -3,7 +3,9 @@ package io.davit.operator.runtime.reconcile;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Shape.Cardinality;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.ValueCopy;
 import io.davit.operator.runtime.reconcile.dependent.DesiredObjects;
 import io.davit.operator.runtime.reconcile.dependent.DesiredRound;
 import io.davit.operator.runtime.reconcile.dependent.PartialObjects;
@@ -82,16 +84,27 @@ record ObjectSteps(
                         .orElseThrow()
                         .related()
                         .resolve(arguments, invoker.callForValue(arguments, scope), invoker.qualifiedName(step));
-            case DERIVED -> invoker.compute(arguments, scope);
+            case DERIVED -> derive(arguments, scope);
             case PARTIAL -> partial.findTargets(arguments, scope);
             default -> throw new IllegalArgumentException(step + " has no objects");
         };
-        return arguments.cause() instanceof Problem cause ? StepOutcome.of(heldBack(outcome.result(), cause)) : outcome;
+        return arguments.cause() instanceof Problem cause
+                ? StepOutcome.of(heldBack(step, outcome.result(), cause))
+                : outcome;
+    }
+
+    /** The value may be a part of the resource's copy, which later methods receive too. */
+    private StepOutcome derive(Arguments arguments, StepScope scope) throws Exception {
+        Object value = new ValueCopy(home().desired().planner().api()).of(invoker.callForValue(arguments, scope));
+        return StepOutcome.of(new StepResult.Value(value, arguments.permit()));
     }
 
     /** What follows from a change that is held back serves only repairs too. */
-    private static StepResult heldBack(StepResult result, Problem cause) {
+    private static StepResult heldBack(Step step, StepResult result, Problem cause) {
         return switch (result) {
+            case StepResult.Absent ignored
+            when !step.relatedAnnotation().required() && step.resultShape().cardinality() != Cardinality.LIST ->
+                new StepResult.HeldBack(cause, List.of());
             case StepResult.Objects found -> new StepResult.HeldBack(cause, found.objects());
             case StepResult.Value(Object value, Permit ignored)
             when value != null -> new StepResult.HeldBack(cause, Arguments.asList(value));

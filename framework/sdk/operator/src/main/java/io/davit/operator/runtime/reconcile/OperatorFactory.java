@@ -8,6 +8,7 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.DeepCopy;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.ValueCopy;
 import io.davit.operator.runtime.apply.Applier;
 import io.davit.operator.runtime.apply.DeletionLog;
 import io.davit.operator.runtime.apply.Ownership;
@@ -167,7 +168,7 @@ final class OperatorFactory {
                 others,
                 home.optionalKinds());
         this.readiness = new ReadinessRules(plan, invoker, copier, ownership.adoptedDeployments());
-        this.resolver = new ArgumentResolver(plan, readiness, copier, events, settings.home());
+        this.resolver = new ArgumentResolver(plan, readiness, new ValueCopy(api)::of, events, settings.home());
         this.checks = new SpecChecks(plan, invoker);
         this.stateAnnotation = new StateAnnotation(
                 plan.name(),
@@ -431,7 +432,11 @@ final class OperatorFactory {
             Map<String, TaskMethod> tasks = new LinkedHashMap<>();
             transitions.forEach((step, each) -> tasks.put(step.name(), new TaskMethod(step, each, taskCalls)));
             return new MethodStates(
-                    external.create(resource), tasks, new MemberMemory(), new LastAcceptedSpec(revisions));
+                    external.create(resource),
+                    tasks,
+                    new MemberMemory(),
+                    new LastAcceptedSpec(revisions),
+                    new PresumedReadiness());
         };
     }
 

@@ -6,6 +6,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Unreadable;
+import io.davit.operator.runtime.reconcile.PresumedReadiness.Unchecked;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.diagnosis.Diagnosis;
 import io.davit.operator.runtime.reconcile.disruption.Deadlocks;
@@ -17,13 +18,13 @@ import io.davit.operator.runtime.reconcile.rollout.RolloutPass;
 import io.davit.operator.runtime.reconcile.rollout.Rollouts;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
-import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.reconcile.step.MethodWalk;
 import io.davit.operator.runtime.reconcile.step.ReadinessRules;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.SpecChecks;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
@@ -44,7 +45,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -83,7 +83,7 @@ record Reconciliation(
             boolean messageDelayed) {}
 
     Result run(CurrentResource resource, MethodStates states, Occasion occasion) {
-        taskCopies.restore(resource, occasion.now());
+        taskCopies.restore(resource, states.external()::restoredSubjectOf, occasion.now());
         procedures.storePendingDeferral(resource, states.members());
         return new Run(resource, states, occasion).run();
     }
@@ -208,7 +208,11 @@ record Reconciliation(
             // A task records the spec that it has run for.
             Problem rejectedSpec = new Problem(task.name(), Severity.WAITING, "Waiting", "waits for a valid spec");
             return tasks.run(
-                    task, scope, resolver, scope.hasCurrentSpec() ? disruption : () -> Optional.of(rejectedSpec));
+                    task,
+                    scope,
+                    resolver,
+                    states.external().subjectOf(task, resource.get()),
+                    scope.hasCurrentSpec() ? disruption : () -> Optional.of(rejectedSpec));
         }
 
         /** No method can run, except those that stand in for the standard conditions. */
@@ -262,9 +266,43 @@ record Reconciliation(
                     add(Report.of(progress));
                 }
             }
+            if (!report.hasProblems()) {
+                // A call that is not awaited can still keep a method from creating its objects.
+                findUnchecked(scope).stream()
+                        .filter(method -> method.objects().isEmpty() && scope.isRunning(method.cause()))
+                        .forEach(method -> add(Report.of(method.cause())));
+            }
             if (plan.has(Role.GUARD) && !report.hasProblems() && !statusWriter.isReady(resource.get())) {
                 attempt("members", () -> procedures.confirmReadiness(round.membership(), resource.get(), scope));
             }
+        }
+
+        private List<Unchecked> findUnchecked(StepScope scope) {
+            List<Unchecked> methods = new ArrayList<>();
+            plan.steps(Role.DESIRED).forEach(step -> {
+                if (scope.resultOf(step.name()) instanceof StepResult.Unknown unknown
+                        && step.desiredAnnotation().awaited()) {
+                    List<? extends HasMetadata> live = objects.placements()
+                            .findAvailableClusterOf(step, resource.get())
+                            .<List<? extends HasMetadata>>map(
+                                    cluster -> cluster.desired().liveObjects(resource.get(), step))
+                            .orElse(List.of());
+                    methods.add(new Unchecked(step, unknown.cause(), live));
+                }
+            });
+            return methods;
+        }
+
+        /** A resource stays ready during the calls that follow a restart, and keeps a status that depends on them. */
+        private boolean presumeReady(StepScope scope) {
+            if (!scope.waitsOnlyForFirstCalls(report)) {
+                states.presumedReadiness().reset();
+                return false;
+            }
+            Optional<Requeue> presumed = states.presumedReadiness()
+                    .check(findUnchecked(scope), (step, object) -> readiness.isReady(scope, step, object), now);
+            presumed.ifPresent(next -> report = report.withoutProblems().and(next));
+            return presumed.isPresent();
         }
 
         private StepOutcome runStep(Step step, StepScope scope, ArgumentResolver.Body body) {
@@ -276,11 +314,7 @@ record Reconciliation(
 
         private Result writeStatus(StepScope scope, Function<Report, Diagnosis.Explained> explanation) {
             ReportedStatus reported = ReportedStatus.of(plan, scope, statusWriter);
-            // A resource stays ready during the calls that follow a restart, and keeps a status that depends on them.
-            boolean presumedReady = scope.waitsOnlyForFirstCalls(report) && statusWriter.isReady(resource.get());
-            if (presumedReady) {
-                report = report.withoutProblems();
-            }
+            boolean presumedReady = presumeReady(scope);
             if (!presumedReady || reported.complete()) {
                 add(tasks.validateStatus(reported.status()));
             }
@@ -322,7 +356,8 @@ record Reconciliation(
 
         /** @param currentSpec whether the methods run, and with the spec that the resource has now */
         private StepScope begin(HasMetadata defaulted, boolean currentSpec) {
-            StepScope scope = newScope(defaulted, currentSpec);
+            StepScope scope =
+                    new StepScope(defaulted, currentSpec, now, new StoredResults(resource, defaulted, states, objects));
             rollout = rollouts.begin(resource, scope);
             round = newRound();
             return scope;
@@ -330,20 +365,6 @@ record Reconciliation(
 
         private ObjectSteps.Round newRound() {
             return objects.begin(states.members(), roster -> procedures.store(resource, roster), rollout);
-        }
-
-        private StepScope newScope(HasMetadata defaulted, boolean currentSpec) {
-            return new StepScope(defaulted, currentSpec, now, step -> switch (step.role()) {
-                case EXTERNAL ->
-                    states.external()
-                            .latestResult(step, defaulted)
-                            .<List<?>>map(Arguments::asList)
-                            .orElse(List.of());
-                case TASK ->
-                    Objects.requireNonNull(states.tasks().get(step.name())).latestResult(defaulted).stream()
-                            .toList();
-                default -> objects.previousResult(resource.get(), step);
-            });
         }
 
         private void attempt(String activity, Supplier<Report> action) {

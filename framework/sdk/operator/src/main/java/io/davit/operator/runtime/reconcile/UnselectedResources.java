@@ -93,7 +93,7 @@ record UnselectedResources(
 
     /** The write is conditional, because another installation may have taken over meanwhile. */
     private void writeStatus(CurrentResource resource, MethodStates methods, List<Problem> problems, Instant now) {
-        taskCopies.restore(resource, now);
+        taskCopies.restore(resource, methods.external()::restoredSubjectOf, now);
         // A task that ended as the resource left must not run again.
         Tasks tasks = new Tasks(methods.tasks(), resource.get(), any -> {});
         tasks.advance(now);

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
@@ -103,6 +104,17 @@ public final class StateKeys {
                 Map.of("data", Map.of(name, generated.getValue())));
         readSecret();
         return name;
+    }
+
+    /** Reads the Secret, which is created again if someone has deleted it. */
+    Secret fetchSecret() {
+        Supplier<Optional<Secret>> read = () -> api.get(SECRET_KIND, location.namespace(), location.name());
+        return read.get()
+                .or(() -> {
+                    createSecret();
+                    return read.get();
+                })
+                .orElseThrow(() -> new Waiting("StateKeyMissing", describeSecret() + " does not exist"));
     }
 
     RandomGenerator random() {

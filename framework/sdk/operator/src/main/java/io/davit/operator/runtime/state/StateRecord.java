@@ -34,6 +34,7 @@ public final class StateRecord {
     private static final String EPOCH_FIELD = "epoch";
     private static final String IDEMPOTENCY_KEY_FIELD = "idempotencyKey";
     private static final String RESULT_FIELD = "result";
+    private static final String ARGUMENTS_FIELD = "arguments";
     private static final String REVISION_FIELD = "revision";
 
     private static final String MILESTONE_FIELD = "milestone";
@@ -130,6 +131,11 @@ public final class StateRecord {
 
     private void increment(String counter) {
         json.put(counter, json.path(counter).asLong() + 1);
+    }
+
+    /** Returns whether the keys may differ from those of the existing work, because they only replace a lost record's. */
+    public boolean hasGuessedKeys() {
+        return json.has(REPLACES_LOST_FIELD) && !json.has(EPOCH_FIELD);
     }
 
     /** Returns whether the record has been stored, which happens when the operator first accepts the resource. */
@@ -252,6 +258,21 @@ public final class StateRecord {
             increment(MILESTONE_FIELD);
         }
         getOrCreateCallNode(method).put(RESULT_FIELD, result).remove(UNSTORABLE_FIELD);
+    }
+
+    /** Records the digest of the arguments for which the method has returned its stored result. */
+    public void setArguments(String method, long digest) {
+        getOrCreateCallNode(method).put(ARGUMENTS_FIELD, withResult(method, digest));
+    }
+
+    public boolean hasResultFor(String method, long arguments) {
+        JsonNode stored = json.path(CALLS_FIELD).path(method).path(ARGUMENTS_FIELD);
+        return stored.isNumber() && stored.asLong() == withResult(method, arguments);
+    }
+
+    /** An earlier release or an administrator replaces a result, and leaves the digest as it is. */
+    private long withResult(String method, long arguments) {
+        return Digest.compute(json.arrayNode().add(arguments).add(result(method).orElse(null)));
     }
 
     /** Records that the method has returned a result that cannot be stored. */

@@ -93,7 +93,7 @@ public final class CallLimiter {
     private Request findOrAdd(Pool pool, String method, Key resource, Priority priority) {
         List<Request> own = requests.computeIfAbsent(resource, any -> new ArrayList<>(1));
         for (Request request : own) {
-            if (request.method.equals(method)) {
+            if (request.pool.equals(pool) && request.method.equals(method)) {
                 return request;
             }
         }

@@ -41,26 +41,32 @@ public record ExternalCalls(
                 : CallState.NONE;
     }
 
-    /** Returns a slot unless the call must wait. A cleanup shares the slots of the method that it names. */
+    /** Returns a slot unless the call must wait. Deleted resources have slots of their own, which no resync can occupy. */
     Optional<Slot> tryAcquire(Arguments arguments, Priority priority) {
         Step step = arguments.step();
         Key resource = Key.of(arguments.resource());
         if (step.role() == Role.CLEANUP) {
             String undone = step.cleanupAnnotation().value();
-            return limiter.tryAcquire(undone.isEmpty() ? step.name() : undone, step.name(), resource, Priority.CHANGE);
+            return tryAcquireForCleanup(undone.isEmpty() ? step.name() : undone, step, resource);
         }
         if (step.externalAnnotation().endless()) {
             return Optional.of(() -> {});
         }
         // A call for a deleted resource finds what its cleanup needs.
-        boolean deleted = arguments.resource().isMarkedForDeletion();
-        return limiter.tryAcquire(step.name(), step.name(), resource, deleted ? Priority.CHANGE : priority);
+        return arguments.resource().isMarkedForDeletion()
+                ? tryAcquireForCleanup(step.name(), step, resource)
+                : limiter.tryAcquire(step.name(), step.name(), resource, priority);
+    }
+
+    private Optional<Slot> tryAcquireForCleanup(String undone, Step step, Key resource) {
+        return limiter.tryAcquire("cleanup of " + undone, step.name(), resource, Priority.CHANGE);
     }
 
     /** Stores the intent, and then starts the call, which stores its result and releases the slot. */
     Call start(Arguments arguments, ExternalResult result, Slot slot) {
         try {
-            ExternalResult.Intent intent = result.persistCallStart(arguments.resource());
+            ExternalResult.Intent intent =
+                    result.persistCallStart(arguments.resource(), result.storedDigest(api, arguments));
             return backgroundWork.startCall(result.injectArguments(arguments), (call, injected) -> {
                 try {
                     return invoke(call, injected, result, intent);

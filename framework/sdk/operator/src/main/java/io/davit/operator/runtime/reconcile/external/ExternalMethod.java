@@ -6,8 +6,10 @@ import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.external.ExternalTransitions.Transition;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Permit;
+import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,6 +87,20 @@ public final class ExternalMethod {
                 new StepResult.Value(value, value == null ? Permit.UPDATE : arguments.permit()),
                 spread,
                 now);
+    }
+
+    /**
+     * Returns the outcome while this replica's first call has none. A stored result of the same arguments holds, as it
+     * would during a resync.
+     *
+     * @param confirmed whether the stored result and status can say anything about this call
+     */
+    StepOutcome duringFirstCall(Arguments arguments, Problem cause, Report report, boolean confirmed) {
+        boolean wasReady = confirmed && calls.statusWriter().isReady(arguments.resource());
+        Optional<Object> stored = confirmed ? result.findResultFor(calls.api(), arguments) : Optional.empty();
+        return stored.map(value -> new StepOutcome(
+                        new StepResult.Value(value, arguments.permit()), wasReady ? report.withoutProblems() : report))
+                .orElseGet(() -> new StepOutcome(new StepResult.InProgress(cause, wasReady), report));
     }
 
     boolean isRestored(HasMetadata resource) {

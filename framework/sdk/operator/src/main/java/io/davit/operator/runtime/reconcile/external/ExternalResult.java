@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -59,18 +60,35 @@ final class ExternalResult {
     }
 
     /** The entry for which a call was made. An administrator may forget it before the call ends. */
-    record Intent(String uid, String idempotencyKey, String rewind) {}
+    record Intent(String uid, String idempotencyKey, String rewind, OptionalLong arguments) {}
 
     /** Returns a hash of what makes the method due when it changes. */
     long digest(ApiClient api, Arguments arguments) {
         long resets = step.role() == Role.EXTERNAL ? stateStore.currentState().resetCount() : 0;
-        return resets
-                + ArgumentDigest.compute(
-                        api, arguments.with(Input.Resource.class, stateStore.withoutStamps(arguments.resource())));
+        return resets + ArgumentDigest.compute(api, withoutStamps(arguments));
+    }
+
+    /** Returns the hash that is stored with the result, if that can stand in for a call. */
+    OptionalLong storedDigest(ApiClient api, Arguments arguments) {
+        return externalPlan.sharesStoredResult(step)
+                ? OptionalLong.of(ArgumentDigest.computeForStorage(api, withoutStamps(arguments)))
+                : OptionalLong.empty();
+    }
+
+    private Arguments withoutStamps(Arguments arguments) {
+        return arguments.with(Input.Resource.class, stateStore.withoutStamps(arguments.resource()));
+    }
+
+    /** Returns the stored result if it is that of these arguments. */
+    Optional<Object> findResultFor(ApiClient api, Arguments arguments) {
+        OptionalLong digest = storedDigest(api, arguments);
+        return digest.isPresent() && stateStore.currentState().hasResultFor(step.stateKey(), digest.getAsLong())
+                ? lastResult()
+                : Optional.empty();
     }
 
     /** Stores that the method is about to be called. */
-    Intent persistCallStart(HasMetadata resource) {
+    Intent persistCallStart(HasMetadata resource, OptionalLong arguments) {
         String rewind = lastRewind.get();
         if (step.role() == Role.CLEANUP) {
             persistCleanupStart();
@@ -93,7 +111,10 @@ final class ExternalResult {
             callStartPersisted = true;
         }
         return new Intent(
-                resource.getMetadata().getUid(), stateStore.currentState().idempotencyKey(step.stateKey()), rewind);
+                resource.getMetadata().getUid(),
+                stateStore.currentState().idempotencyKey(step.stateKey()),
+                rewind,
+                arguments);
     }
 
     private void persistCleanupStart() {
@@ -149,6 +170,7 @@ final class ExternalResult {
             state.confirmSinceRewind(step.stateKey(), intent.rewind());
             if (externalPlan.storesResult(step)) {
                 state.setResult(step.stateKey(), json);
+                intent.arguments().ifPresent(digest -> state.setArguments(step.stateKey(), digest));
             }
         });
     }

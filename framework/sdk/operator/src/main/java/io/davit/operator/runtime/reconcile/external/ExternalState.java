@@ -2,12 +2,14 @@ package io.davit.operator.runtime.reconcile.external;
 
 import io.davit.operator.Events;
 import io.davit.operator.Waiting;
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.davit.operator.runtime.reconcile.task.TaskSubject;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.davit.operator.runtime.state.StateRecord;
 import io.davit.operator.runtime.state.StateStore;
@@ -34,6 +36,7 @@ public final class ExternalState {
     private final Map<String, ExternalMethod> externalMethodsByName = new HashMap<>();
     private boolean cleaningUp;
     private boolean reportedUnknown;
+    private boolean readCleanupLog;
 
     ExternalState(
             ExternalPlan externalPlan,
@@ -64,14 +67,14 @@ public final class ExternalState {
         if (outcome.result() instanceof StepResult.Present) {
             store.flush(); // nothing may depend on a result that a crash would lose
         }
-        // A Ready condition that was restored, or that predates a cleanup, says nothing about this call.
-        return outcome.result() instanceof StepResult.InProgress call
-                        && call.first()
-                        && isUnconfirmed(arguments.step(), scope.resource())
-                ? new StepOutcome(new StepResult.InProgress(call.cause(), false), outcome.report())
-                : outcome;
+        if (outcome.result() instanceof StepResult.InProgress call && call.first()) {
+            boolean confirmed = !isUnconfirmed(arguments.step(), scope.resource());
+            return methodFor(arguments.step()).duringFirstCall(arguments, call.cause(), outcome.report(), confirmed);
+        }
+        return outcome;
     }
 
+    /** What was restored, or predates a cleanup, says nothing about the next call. */
     private boolean isUnconfirmed(Step step, HasMetadata resource) {
         StateRecord record = store.currentState();
         return externalPlan.needsStoredValue(step)
@@ -96,6 +99,24 @@ public final class ExternalState {
     public Optional<Object> lastResult(Step step, HasMetadata resource) {
         guard.requireReadable(step, resource, methodFor(step).hasResultInMemory());
         return methodFor(step).lastResult();
+    }
+
+    /** Returns what a task would run against now. That is empty if it takes no external work, or if the record is unknown. */
+    public Optional<TaskSubject> subjectOf(Step task, HasMetadata resource) {
+        List<Step> methods = externalPlan.externalInputsOf(task);
+        return methods.isEmpty() || !store.isKnown()
+                ? Optional.empty()
+                : Optional.of(TaskSubject.of(Key.of(resource), methods, store.currentState()));
+    }
+
+    /** Returns what a task has run against according to the record that a restore has brought. */
+    public Optional<TaskSubject> restoredSubjectOf(Step task, HasMetadata resource) {
+        if (externalPlan.storesState()) {
+            read(resource);
+        }
+        boolean copied = annotation.rawValue(resource.getMetadata()) != null
+                && annotation.keyNameOf(resource).isEmpty();
+        return subjectOf(task, resource).map(subject -> copied ? TaskSubject.ANOTHER_RESOURCE : subject);
     }
 
     public StateGuard guard() {
@@ -178,6 +199,10 @@ public final class ExternalState {
                 ? externalPlan.stepsWithStoredState().map(Step::stateKey).toList()
                 : List.of();
         if (store.isKnown()) {
+            if (!readCleanupLog) {
+                cleanedKeys.load(store.currentState(), resource.getMetadata().getUid());
+                readCleanupLog = true;
+            }
             store.update(state -> {
                 inherited.forEach(method ->
                         state.markStarted(method, resource.getMetadata().getUid()));
@@ -198,7 +223,10 @@ public final class ExternalState {
             List<String> undone = externalPlan.stepsUndoneBy(cleanup).stream()
                     .map(Step::stateKey)
                     .toList();
-            undone.stream().map(store.currentState()::idempotencyKey).forEach(cleanedKeys::add);
+            cleanedKeys.add(undone.stream()
+                    .map(store.currentState()::idempotencyKey)
+                    .filter(key -> !key.isEmpty())
+                    .toList());
             store.updateUnconditionally(record -> record.markCleanupFinished(cleanup.name(), undone));
         }
     }

@@ -10,6 +10,7 @@ import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.task.TaskNames;
 import io.davit.operator.runtime.reconcile.task.UnknownTasks;
+import io.davit.operator.runtime.state.CleanupLog;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.davit.operator.runtime.state.StateCondition;
 import io.davit.operator.runtime.state.StateStore;
@@ -33,7 +34,7 @@ public final class ExternalStates {
     private final UnknownTasks unknownTasks;
     private final StateRules rules;
     private final StateProof proof;
-    private final CleanedKeys cleanedKeys = new CleanedKeys();
+    private final CleanedKeys cleanedKeys;
     private final Map<Step, ExternalTransitions> transitions;
 
     public ExternalStates(
@@ -51,6 +52,7 @@ public final class ExternalStates {
         this.proof = new StateProof(new StateCondition(annotation), rules, statusWriter);
         this.plan = plan;
         this.externalPlan = new ExternalPlan(plan);
+        this.cleanedKeys = new CleanedKeys(externalPlan.logsCleanups() ? new CleanupLog(api, annotation) : null);
         this.api = api;
         this.annotation = annotation;
         this.calls = calls;

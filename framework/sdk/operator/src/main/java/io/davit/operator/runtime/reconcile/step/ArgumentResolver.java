@@ -10,11 +10,11 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Shape.Cardinality;
 import io.davit.operator.plan.Step;
-import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.KubernetesResource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -54,15 +54,15 @@ public final class ArgumentResolver {
 
     private final OperatorPlan plan;
     private final ReadinessRules readiness;
-    private final UnaryOperator<HasMetadata> copier;
+    private final UnaryOperator<Object> copier;
     private final Events events;
     private final HomeCluster home;
 
-    /** @param copier copies cached objects, so that methods cannot modify the cache */
+    /** @param copier copies results, so that a method can modify neither the cache nor the arguments of another */
     public ArgumentResolver(
             OperatorPlan plan,
             ReadinessRules readiness,
-            UnaryOperator<HasMetadata> copier,
+            UnaryOperator<Object> copier,
             Events events,
             HomeCluster home) {
         this.plan = plan;
@@ -203,13 +203,13 @@ public final class ArgumentResolver {
             case StepResult.Objects present -> resolveObjects(step, input, scope, gates, present);
             case StepResult.Value present -> resolveValue(step, input, present);
             case StepResult.Absent absent ->
-                isRequired(plan, input)
+                OptionalInputs.isRequired(plan, input)
                         ? new Blocked(absent.cause(), false)
                         : Resolved.of(Optional.empty(), absent.permit());
             case StepResult.Unknown unknown ->
-                isRequired(plan, input) || input.requiresReady()
+                OptionalInputs.waitsWhileUnknown(plan, input, scope)
                         ? resolveUnknown(step, input, scope, gates, unknown)
-                        : lastKnown(previousResult(input, scope));
+                        : lastKnown(plan.step(input.stepName()), scope);
         };
     }
 
@@ -217,7 +217,7 @@ public final class ArgumentResolver {
     private List<?> lastResultOfAwaitedCall(Input.Result input, StepScope scope) {
         Step source = plan.step(input.stepName());
         if ((source.role() != Role.EXTERNAL && source.role() != Role.TASK)
-                || !isRequired(plan, input)
+                || !OptionalInputs.isRequired(plan, input)
                 || scope.resultOf(source.name()) instanceof StepResult.Present) {
             return List.of();
         }
@@ -237,8 +237,15 @@ public final class ArgumentResolver {
                 present.permit());
     }
 
-    private static Argument resolveValue(Step step, Input.Result input, StepResult.Value present) {
+    private Argument resolveValue(Step step, Input.Result input, StepResult.Value present) {
+        Step source = plan.step(input.stepName());
         Object value = present.value();
+        if (value != null
+                && (source.role() == Role.DERIVED
+                        || KubernetesResource.class.isAssignableFrom(
+                                source.resultShape().type()))) {
+            value = copier.apply(value);
+        }
         if (input.cardinality() == Cardinality.OPTIONAL) {
             return Resolved.of(value instanceof Optional<?> ? value : Optional.ofNullable(value), present.permit());
         }
@@ -252,7 +259,8 @@ public final class ArgumentResolver {
         if (fallback == Fallback.WAIT) {
             return blocked;
         }
-        List<?> existing = plan.step(input.stepName()).isVoid()
+        Step source = plan.step(input.stepName());
+        List<?> existing = source.isVoid()
                 ? List.of(Done.INSTANCE)
                 : unknown instanceof StepResult.HeldBack held ? held.items() : previousResult(input, scope);
         if (fallback == Fallback.CREATE_ONLY) {
@@ -260,19 +268,17 @@ public final class ArgumentResolver {
                     ? new Resolved(live.value(), Permit.CREATE, unknown.cause())
                     : blocked;
         }
-        return existing.isEmpty() && isRequired(plan, input)
+        // That no object exists is a fact about the running system. That there is no value is not.
+        boolean needsItem = OptionalInputs.isRequired(plan, input)
+                || (source.role() != Role.DESIRED && OptionalInputs.mayReturnNone(source));
+        return existing.isEmpty() && needsItem
                 ? blocked
                 : resolveItems(step, withoutReadiness(input), scope, existing, Permit.UPDATE);
     }
 
-    private Argument lastKnown(List<?> previous) {
+    private Argument lastKnown(Step source, StepScope scope) {
+        List<?> previous = scope.previousResultOf(source);
         return Resolved.of(copy(previous, Cardinality.OPTIONAL), previous.isEmpty() ? Permit.UPDATE : Permit.DELETE);
-    }
-
-    static boolean isRequired(OperatorPlan plan, Input.Result input) {
-        Step source = plan.step(input.stepName());
-        return input.cardinality() != Cardinality.OPTIONAL
-                || (source.role() == Role.RELATED && source.relatedAnnotation().required());
     }
 
     private List<?> previousResult(Input.Result input, StepScope scope) {
@@ -304,10 +310,7 @@ public final class ArgumentResolver {
     private Object copy(List<?> items, Cardinality cardinality) {
         List<Object> copies = new ArrayList<>(items.size());
         for (Object each : items) {
-            copies.add(
-                    each instanceof HasMetadata object && object.getMetadata() instanceof ObservedMeta
-                            ? copier.apply(object)
-                            : each);
+            copies.add(each instanceof KubernetesResource ? copier.apply(each) : each);
         }
         return switch (cardinality) {
             case ONE -> copies.getFirst();

@@ -31,11 +31,16 @@ enum Fallback {
         if (usable && !input.requiresReady() && followsRunningSystem(plan, step)) {
             return LIVE_OBJECTS;
         }
-        return result instanceof StepResult.HeldBack
-                        && input.cardinality() != Cardinality.OPTIONAL
-                        && repairs(plan, step)
+        return result instanceof StepResult.HeldBack held && showsWhatExists(source, input, held) && repairs(plan, step)
                 ? CREATE_ONLY
                 : WAIT;
+    }
+
+    /** A method whose own object was rejected has not returned none, and an optional gate may be about to close. */
+    private static boolean showsWhatExists(Step source, Input.Result input, StepResult.HeldBack held) {
+        boolean lacksOwnObjects =
+                held.items().isEmpty() && source.name().equals(held.cause().method());
+        return !lacksOwnObjects && !(input.cardinality() == Cardinality.OPTIONAL && input.requiresReady());
     }
 
     private static boolean followsRunningSystem(OperatorPlan plan, Step step) {

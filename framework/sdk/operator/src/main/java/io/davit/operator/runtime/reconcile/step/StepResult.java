@@ -78,7 +78,7 @@ public sealed interface StepResult {
     /**
      * The method is running.
      *
-     * @param first whether this is the replica's first call, which may only repeat what another replica has done
+     * @param first whether this is the replica's first call for a ready resource, so that it only repeats an earlier one
      */
     record InProgress(Problem cause, boolean first) implements Unknown {
         public static InProgress of(Step step, boolean first) {

@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -18,22 +17,19 @@ public final class StepScope {
     private final HasMetadata resource;
     private final boolean currentSpec;
     private final Instant now;
-    private final Function<Step, List<?>> previousResults;
+    private final PreviousResults previousResults;
     private final Map<String, StepResult> results = new HashMap<>();
     private final Map<String, TaskState<Object>> taskStates = new HashMap<>();
     private @Nullable HasMetadata resourceCopy;
     private @Nullable Problem specProblem;
 
-    /**
-     * @param resource with its defaults applied
-     * @param previousResults looks up a method's live objects, or its last return value
-     */
-    public StepScope(HasMetadata resource, Instant now, Function<Step, List<?>> previousResults) {
+    /** @param resource with its defaults applied */
+    public StepScope(HasMetadata resource, Instant now, PreviousResults previousResults) {
         this(resource, true, now, previousResults);
     }
 
     /** @param currentSpec false if the resource has its last accepted spec, in place of one that was rejected */
-    public StepScope(HasMetadata resource, boolean currentSpec, Instant now, Function<Step, List<?>> previousResults) {
+    public StepScope(HasMetadata resource, boolean currentSpec, Instant now, PreviousResults previousResults) {
         this.resource = resource;
         this.currentSpec = currentSpec;
         this.now = now;
@@ -96,13 +92,22 @@ public final class StepScope {
                                 results.get(problem.method()) instanceof StepResult.InProgress call && call.first());
     }
 
+    /** Returns whether a problem is only that of a call which has not ended. */
+    public boolean isRunning(Problem cause) {
+        return results.get(cause.method()) instanceof StepResult.InProgress;
+    }
+
     @Nullable
     TaskState<Object> taskStateOf(String task) {
         return taskStates.get(task);
     }
 
     List<?> previousResultOf(Step step) {
-        return previousResults.apply(step);
+        return previousResults.of(step);
+    }
+
+    boolean hasPreviousResult(Step step) {
+        return !previousResults.of(step).isEmpty() || previousResults.hasReturned(step);
     }
 
     /** Returns a copy of the resource. Consecutive calls share it until one of them modifies it. */

@@ -25,7 +25,7 @@ public record Waits(OperatorPlan plan, StepScope scope) {
     public boolean hasInputBehindProcedure(Step step) {
         return step.inputs().stream()
                 .anyMatch(input -> input instanceof Input.Result result
-                        && (ArgumentResolver.isRequired(plan, result) || result.requiresReady())
+                        && OptionalInputs.waitsWhileUnknown(plan, result, scope)
                         && isBehindProcedure(plan.step(result.stepName())));
     }
 

@@ -34,13 +34,16 @@ public record FinishedTasks(OperatorPlan plan) {
         return plan.name() + FinishedTasksAnnotation.SUFFIX;
     }
 
-    /** Returns the conditions that a restore has dropped from the stored ones. */
-    public List<Condition> findDropped(HasMetadata resource, List<Condition> stored) {
+    /** Returns whether the annotation comes from an earlier resource with this name. */
+    boolean isRestored(HasMetadata resource) {
         JsonNode copy = read(resource);
-        if (copy.path("uid").asText().equals(resource.getMetadata().getUid())) {
-            return List.of();
-        }
-        Map<String, List<Condition>> dropped = byTask(resource, conditionsIn(copy));
+        return !copy.isMissingNode()
+                && !copy.path("uid").asText().equals(resource.getMetadata().getUid());
+    }
+
+    /** Returns the conditions that are missing from those of a restored resource. */
+    List<Condition> findDropped(HasMetadata resource, List<Condition> stored) {
+        Map<String, List<Condition>> dropped = byTask(resource, conditionsIn(read(resource)));
         dropped.keySet().removeAll(byTask(resource, stored).keySet());
         List<Condition> conditions = new ArrayList<>();
         dropped.forEach((task, each) -> conditions.addAll(returnsStatus(task) ? withoutResult(task, each) : each));

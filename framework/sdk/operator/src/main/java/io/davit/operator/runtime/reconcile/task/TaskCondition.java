@@ -17,7 +17,7 @@ import org.springframework.util.StringUtils;
  * The stored form of a {@link TaskRecord}. The condition {@code <Name>Succeeded} is {@code Unknown} until the task
  * finishes. {@code <Name>AttemptFailed} counts the failed attempts in a reason such as {@code Error:2}, because a CRD may
  * have no other field for it, and both must be written atomically. Likewise, {@code <Name>Requested} identifies the run of a
- * task with {@code on}.
+ * task with {@code on}, and {@code <Name>ExternalState} its {@link TaskSubject}.
  */
 public final class TaskCondition {
     static final String RUNNING_REASON = "Running";
@@ -44,7 +44,8 @@ public final class TaskCondition {
     /** Returns the types for a task's stored name, starting with that of its outcome. */
     public static List<String> conditionTypes(String name) {
         String prefix = StringUtils.capitalize(name);
-        return List.of(prefix + OUTCOME_SUFFIX, prefix + "AttemptFailed", prefix + "Requested");
+        return List.of(
+                prefix + OUTCOME_SUFFIX, prefix + "AttemptFailed", prefix + "Requested", prefix + "ExternalState");
     }
 
     /** Returns the name of the task whose outcome this condition could be. */
@@ -95,6 +96,25 @@ public final class TaskCondition {
                     RELEASED_PREFIX.matcher(message).replaceFirst(""),
                     readRun(task, conditions));
         });
+    }
+
+    static Optional<TaskSubject> readSubject(Step task, List<Condition> conditions) {
+        return conditions.stream()
+                .filter(each -> subjectType(task).equals(each.getType()))
+                .findFirst()
+                .flatMap(each -> TaskSubject.parse(String.valueOf(each.getReason())));
+    }
+
+    static Condition write(Step task, TaskSubject subject) {
+        return condition(
+                subjectType(task),
+                "True",
+                subject.toReason(),
+                "The task runs again if its external resources are replaced");
+    }
+
+    private static String subjectType(Step task) {
+        return conditionTypes(task.stateKey()).get(3);
     }
 
     private static TaskRecord.Run readRun(Step task, List<Condition> conditions) {
@@ -149,14 +169,14 @@ public final class TaskCondition {
         return conditions;
     }
 
-    /** Returns the conditions of a finished task with another outcome. They keep the run that was requested. */
+    /** Returns the conditions of a finished task with another outcome. They keep the run and its subject. */
     static List<Condition> asFailure(String name, List<Condition> finished, String reason, String message) {
         List<String> types = conditionTypes(name);
         return Stream.concat(
                         Stream.of(
                                 condition(types.get(0), "False", reason, message),
                                 condition(types.get(1), "False", "Error:0", "No attempt has failed")),
-                        finished.stream().filter(each -> types.get(2).equals(each.getType())))
+                        finished.stream().filter(each -> types.indexOf(each.getType()) >= 2))
                 .toList();
     }
 

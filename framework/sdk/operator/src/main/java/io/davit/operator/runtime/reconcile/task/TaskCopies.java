@@ -3,6 +3,7 @@ package io.davit.operator.runtime.reconcile.task;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.apply.ConditionalPatch;
 import io.davit.operator.runtime.reconcile.step.Annotations;
@@ -13,8 +14,10 @@ import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Keeps the annotation of the {@link FinishedTasks} up to date, and copies it back into the status after a restore. */
@@ -22,11 +25,25 @@ public record TaskCopies(FinishedTasks finished, ApiClient api, StatusWriter<Has
     private static final Problem RESTORED =
             new Problem(null, Problem.Severity.WAITING, Problem.PROGRESSING, "the resource was restored");
 
-    /** Must precede every decision about a task. */
-    public void restore(CurrentResource resource, Instant now) {
-        if (finished.plan().has(Role.TASK)) {
-            List<Condition> dropped =
-                    finished.findDropped(resource.get(), statusWriter.storedConditions(resource.get()));
+    /**
+     * Must precede every decision about a task, and every change of the external state.
+     *
+     * @param subjects finds the subject of an outcome that was saved without one
+     */
+    public void restore(
+            CurrentResource resource, BiFunction<Step, HasMetadata, Optional<TaskSubject>> subjects, Instant now) {
+        if (finished.plan().has(Role.TASK) && finished.isRestored(resource.get())) {
+            List<Condition> stored = statusWriter.storedConditions(resource.get());
+            List<Condition> dropped = new ArrayList<>(finished.findDropped(resource.get(), stored));
+            List<Condition> all =
+                    Stream.concat(stored.stream(), dropped.stream()).toList();
+            finished.plan()
+                    .steps(Role.TASK)
+                    .filter(task -> all.stream()
+                            .anyMatch(each -> TaskCondition.conditionType(task).equals(each.getType())))
+                    .filter(task -> TaskCondition.readSubject(task, all).isEmpty())
+                    .forEach(task -> subjects.apply(task, resource.get())
+                            .ifPresent(subject -> dropped.add(TaskCondition.write(task, subject))));
             if (!dropped.isEmpty()) {
                 statusWriter
                         .write(resource.get(), null, dropped, List.of(RESTORED), now)

@@ -60,7 +60,23 @@ public final class TaskMethod {
     }
 
     Decision advance(HasMetadata resource, Instant now) throws Exception {
-        TaskRecord stored = storedRecord(resource).orElse(null);
+        return advance(resource, storedRecord(resource).orElse(null), true, now);
+    }
+
+    /** Decides as if the task had never run. The status is that of the earlier run, so it says nothing about this one. */
+    Decision startOver(HasMetadata resource, Instant now) throws Exception {
+        return advance(resource, null, false, now);
+    }
+
+    /** Returns whether the stored run was against other external work. */
+    boolean isOutdated(HasMetadata resource, TaskSubject current) {
+        return TaskCondition.readSubject(step, calls.conditionsOf(resource))
+                .filter(current::replaces)
+                .isPresent();
+    }
+
+    private Decision advance(HasMetadata resource, @Nullable TaskRecord stored, boolean readsStatus, Instant now)
+            throws Exception {
         boolean finished = stored != null && stored.isFinished();
         if (finished) {
             lastAttempt = null;
@@ -79,7 +95,7 @@ public final class TaskMethod {
         if (attempt != null && !step.isVoid()) {
             unstoredStatus = attempt.runningCall().latestValue().orElse(null);
         }
-        StatusVerdict verdict = finished || call instanceof CallState.Active
+        StatusVerdict verdict = finished || !readsStatus || call instanceof CallState.Active
                 ? StatusVerdict.UNFINISHED
                 : calls.readStatus(step, resource, latestResult(resource).orElse(null));
         String request = calls.requestOf(step, resource);
@@ -144,6 +160,10 @@ public final class TaskMethod {
         return decision.record()
                 .map(record -> TaskCondition.write(step, record, calls.conditionsOf(resource)))
                 .orElse(List.of());
+    }
+
+    Condition toCondition(TaskSubject subject) {
+        return TaskCondition.write(step, subject);
     }
 
     /** Lets the {@code @Ready} method of a task that has succeeded reject a later status. */

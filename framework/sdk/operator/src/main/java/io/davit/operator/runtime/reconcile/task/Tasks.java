@@ -8,7 +8,9 @@ import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Gates;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
+import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.StatusWrite;
@@ -34,6 +36,7 @@ public final class Tasks {
     private final Consumer<HasMetadata> firstRunCheck;
     private final Map<String, TaskMethod.Decision> decisions = new LinkedHashMap<>();
     private final Map<String, Failure> failures = new HashMap<>();
+    private final Map<String, TaskSubject> subjects = new LinkedHashMap<>();
 
     /**
      * @param methods by name
@@ -76,15 +79,55 @@ public final class Tasks {
     /**
      * Runs a task's step. Its arguments are resolved only if an attempt may start, so a finished task does not depend on them.
      *
+     * @param subject the external work against which it would run now
      * @param obstacle finds a reason why no attempt may start now
      */
     public StepOutcome run(
-            Step step, StepScope scope, ArgumentResolver resolver, Supplier<Optional<Problem>> obstacle) {
+            Step step,
+            StepScope scope,
+            ArgumentResolver resolver,
+            Optional<TaskSubject> subject,
+            Supplier<Optional<Problem>> obstacle) {
         TaskMethod task = method(step.name());
         TaskMethod.Decision decision = decisions.get(step.name());
         if (decision == null) {
             return Objects.requireNonNull(failures.get(step.name())).outcome();
         }
+        boolean outdated =
+                subject.filter(each -> task.isOutdated(resource, each)).isPresent();
+        if (outdated && decision.facts().stored() instanceof TaskRecord stored && stored.isFinished()) {
+            try {
+                decision = task.startOver(resource, scope.now());
+            } catch (Exception e) {
+                return Failure.of(resource, step.name(), e).outcome();
+            }
+            decisions.put(step.name(), decision);
+            putState(step, scope);
+        } else if (outdated
+                && decision.facts().stored() != null
+                && decision.record().filter(TaskRecord::isFinished).isPresent()) {
+            // The work was replaced during this run, so the next reconciliation starts over.
+            StepResult.InProgress again = StepResult.InProgress.of(step, false);
+            return new StepOutcome(again, Report.of(again.cause())).and(Requeue.IMMEDIATELY);
+        }
+        StepOutcome outcome = run(step, decision, scope, resolver, obstacle);
+        TaskMethod.Decision last = Objects.requireNonNull(decisions.get(step.name()));
+        if (last.record().isPresent()
+                && (!outdated
+                        || last.facts().stored() == null
+                        || last.transition().startsAttempt())) {
+            subject.ifPresent(each -> subjects.put(step.name(), each));
+        }
+        return outcome;
+    }
+
+    private StepOutcome run(
+            Step step,
+            TaskMethod.Decision decision,
+            StepScope scope,
+            ArgumentResolver resolver,
+            Supplier<Optional<Problem>> obstacle) {
+        TaskMethod task = method(step.name());
         if (!task.needsArguments(decision)) {
             return task.outcome(decision, resource);
         }
@@ -124,6 +167,7 @@ public final class Tasks {
     public List<Condition> conditions() {
         List<Condition> conditions = new ArrayList<>();
         decisions.forEach((name, decision) -> conditions.addAll(method(name).conditions(decision, resource)));
+        subjects.forEach((name, subject) -> conditions.add(method(name).toCondition(subject)));
         return conditions;
     }
 

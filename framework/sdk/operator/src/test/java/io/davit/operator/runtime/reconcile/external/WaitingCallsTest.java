@@ -121,7 +121,7 @@ class WaitingCallsTest {
     }
 
     @Test
-    void editsAndCleanupsGoBeforeResyncsAndAPausedResourceGivesUpItsPlace() {
+    void cleanupsDoNotWaitAndEditsGoBeforeResyncsAndAPausedResourceGivesUpItsPlace() {
         operator.start(new Accounts());
         List<String> names = List.of("resynced", "paused", "edited", "deleted");
         names.forEach(this::createReady);
@@ -132,17 +132,17 @@ class WaitingCallsTest {
         namespace.delete(Site.class, "deleted");
         names.forEach(operator::reconcile);
         namespace.annotate("paused", "davit.io/paused", "true");
-        assertThat(operator.running().waitingCallCount()).isEqualTo(4);
+        assertThat(operator.running().waitingCallCount()).isEqualTo(3);
 
         operator.startQueue();
         response.countDown();
 
         TestServer.await("the resync", () -> log.contains("open resynced"));
-        assertThat(log).containsExactly("open slow", "open edited", "close deleted", "open resynced");
+        assertThat(log).containsExactly("open slow", "close deleted", "open edited", "open resynced");
     }
 
     @Test
-    void cleanupWaitsForTheRepetitionOfACallThatHasStalled() {
+    void cleanupRepeatsACallThatHasStalledWhileAllSlotsAreOccupied() {
         Picky picky = new Picky();
         operator.start(picky);
         namespace.createSite("a", 1);
@@ -154,8 +154,6 @@ class WaitingCallsTest {
 
         namespace.delete(Site.class, "a");
         operator.reconcile("a");
-        operator.startQueue();
-        response.countDown();
 
         TestServer.await("the cleanup", () -> log.getLast().startsWith("close"));
         assertThat(log).containsExactly("open slow", "open a", "close account-1");

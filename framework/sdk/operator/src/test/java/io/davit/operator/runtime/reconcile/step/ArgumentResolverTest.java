@@ -34,6 +34,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.Item;
 import io.davit.operator.runtime.api.DeepCopy;
 import io.davit.operator.runtime.api.Unreadable;
+import io.davit.operator.runtime.api.ValueCopy;
 import io.davit.operator.runtime.apply.AdoptedDeployments;
 import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.runtime.status.Problem;
@@ -178,7 +179,7 @@ class ArgumentResolverTest {
         optionalSecret | none                    |             | Optional.empty, permits DELETE
         optionalSecret | absent                  |             | Optional.empty, permits DELETE
         optionalSecret | failed                  | present     | Optional[login], permits DELETE
-        optionalSecret | failed                  |             | Optional.empty, permits UPDATE
+        optionalSecret | failed                  |             | waits for Broken
         optionalSecret | not run                 | present     | Optional[login], permits DELETE
         optionalSecret | remaining               |             | Optional[login], permits DELETE
         requiredSecret | none                    |             | Optional.empty, permits DELETE
@@ -482,7 +483,7 @@ class ArgumentResolverTest {
         return new ArgumentResolver(
                 plan,
                 new ReadinessRules(plan, invoker, copier, new AdoptedDeployments()),
-                copier,
+                new ValueCopy(API)::of,
                 EVENTS,
                 HomeCluster.DEFAULT);
     }

@@ -1,0 +1,42 @@
+package io.davit.operator.runtime.reconcile.step;
+
+import io.davit.operator.plan.Input;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Shape.Cardinality;
+import io.davit.operator.plan.Step;
+
+/**
+ * Decides whether a method runs without the result that it takes as an {@code Optional}. An empty argument may stand for an
+ * unknown result only if it cannot be taken for an answer. All methods are pure.
+ */
+final class OptionalInputs {
+    private OptionalInputs() {}
+
+    /** Returns whether the method is called only with a result. */
+    static boolean isRequired(OperatorPlan plan, Input.Result input) {
+        Step source = plan.step(input.stepName());
+        return input.cardinality() != Cardinality.OPTIONAL
+                || (source.role() == Role.RELATED && source.relatedAnnotation().required());
+    }
+
+    /** Returns whether the method waits while the result is unknown. Otherwise it receives the last one, or none. */
+    static boolean waitsWhileUnknown(OperatorPlan plan, Input.Result input, StepScope scope) {
+        Step source = plan.step(input.stepName());
+        return isRequired(plan, input)
+                || input.requiresReady()
+                || ((mayReturnNone(source) || hasLostResult(source, scope)) && !scope.hasPreviousResult(source));
+    }
+
+    /** Returns whether an empty argument says that the method has returned none, or that its object does not exist. */
+    static boolean mayReturnNone(Step source) {
+        return source.role() == Role.RELATED || source.resultShape().cardinality() == Cardinality.OPTIONAL;
+    }
+
+    /** The resource was ready with a result that this process has yet to get. */
+    private static boolean hasLostResult(Step source, StepScope scope) {
+        return scope.resultOf(source.name()) instanceof StepResult.InProgress call
+                && call.first()
+                && source.externalAnnotation().awaited();
+    }
+}
