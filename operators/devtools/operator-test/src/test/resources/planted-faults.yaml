@@ -106,7 +106,7 @@
   faulty: ""
 - name: optional-input-frees-restart
   file: reconcile/step/Waits
-  correct: "(ArgumentResolver.isRequired(plan, result) || result.requiresReady())"
+  correct: "OptionalInputs.waitsWhileUnknown(plan, result, scope)"
   faulty: "true"
 - name: zero-replicas-are-kept
   file: apply/ReplicaHandover
@@ -328,3 +328,15 @@
   file: reconcile/placement/TargetConnection
   correct: "platform.nanoTime() - probedAt >= PROBE_INTERVAL.toNanos()"
   faulty: "false"
+- name: unknown-passes-for-none
+  file: reconcile/step/OptionalInputs
+  correct: "(mayReturnNone(source) || hasLostResult(source, scope))"
+  faulty: "hasLostResult(source, scope)"
+- name: busy-input-is-a-loop
+  file: apply/ApplyHistory
+  correct: "newDesired != desiredDigest && newInputs != rate.inputs()"
+  faulty: "false"
+- name: task-counts-for-other-work
+  file: reconcile/task/TaskSubject
+  correct: "|| (certain"
+  faulty: "|| (!certain"

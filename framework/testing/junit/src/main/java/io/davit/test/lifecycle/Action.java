@@ -33,6 +33,12 @@ sealed interface Action {
     /** The owner deletes the ready resource, and applies its manifest again. */
     record Recreate() implements Action {}
 
+    /** The owner saves the ready resource with {@code kubectl get}, deletes it, and applies that copy to a new process. */
+    record ApplySavedCopy() implements Action {}
+
+    /** A related object changes every second for half a minute, and ends as it began. */
+    record ChangeOften() implements Action {}
+
     /** The resource is restored from a backup with a new UID, and finds its dependents orphaned. */
     record Restore(boolean withStatus) implements Action {}
 

@@ -54,6 +54,9 @@ public record Scenario(
     /** The resource of an operator with this selector leaves it in some lifecycles. */
     public static final String SELECTOR = "!example.com/unmanaged";
 
+    /** A given ConfigMap with this name changes every second for a while. */
+    public static final String BUSY_CONFIG_MAP = "feed";
+
     public static final String RELEASE_ANNOTATION = "example.com/release";
 
     /** Has the key {@code serial} of the given Secret, on the workloads whose pods depend on it. */
@@ -86,6 +89,13 @@ public record Scenario(
     /** Only a {@link Testbed.Program} has the {@link Testbed#TARGET}, and only its scenarios are harsh. */
     boolean hasTarget() {
         return harsh && plan.hasTargets();
+    }
+
+    Optional<StoredObject> findBusyObject() {
+        return given.stream()
+                .map(StoredObject::new)
+                .filter(it -> harsh && it.name().equals(BUSY_CONFIG_MAP))
+                .findFirst();
     }
 
     boolean hasReadyCondition() {

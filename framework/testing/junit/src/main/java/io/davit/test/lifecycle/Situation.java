@@ -1,5 +1,6 @@
 package io.davit.test.lifecycle;
 
+import io.davit.operator.plan.ExternalPlan;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
@@ -28,7 +29,9 @@ enum Situation {
     EDIT_WITHOUT_LEASE,
     FORMER_LEADER,
     EVERY_SPEC,
-    ADMINISTRATION;
+    ADMINISTRATION,
+ BUSY_INPUT,
+ SAVED_COPY;
 
     private static final Event PAUSE = Event.whenIdle(new Action.Wait(Duration.ofSeconds(5)));
     private static final Event RESTART = Event.whenIdle(new Action.RequestDisruption(false, 0));
@@ -136,6 +139,11 @@ enum Situation {
                                 PAUSE,
                                 Event.whenIdle(new Action.Rest())))
                         .toList();
+            case BUSY_INPUT -> scenario.findBusyObject().stream().map(any -> Event.whenIdle(new Action.ChangeOften())).toList();
+            case SAVED_COPY ->
+                scenario.harsh() && new ExternalPlan(plan).logsCleanups()
+                        ? List.of(Event.whenIdle(new Action.Rest()), Event.whenIdle(new Action.ApplySavedCopy()), PAUSE)
+                        : List.of();
             case ADMINISTRATION -> {
                 List<Action> actions = List.of(
                         new Action.Replace(),

@@ -1,5 +1,6 @@
 package io.davit.test.lifecycle;
 
+import java.util.function.Function;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -40,7 +41,8 @@ final class Surroundings {
     static final String ROLLOUT = "davit.io/rollout";
     static final String RESTART = "davit.io/restart";
     static final String REPLACE = "davit.io/replace";
-    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+    private static final int BUSY_SECONDS = 25;
+ private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
     private static final String EVICTED_STATUS = """
             {"status": {"phase": "Failed", "reason": "Evicted", "conditions": [{"type": "Ready", "status": "False"}]}}""";
@@ -112,7 +114,9 @@ final class Surroundings {
             // What is dropped while the operator cannot repair it takes an administrator.
             case Action.Replace() -> hasTroubleAtHome() ? Optional.empty() : Optional.of(owner.replace());
             case Action.Delete() -> hasOrphans() ? Optional.empty() : Optional.of(delete());
-            case Action.Recreate() -> recreate();
+            case Action.Recreate() -> recreate(saved -> owner.create());
+            case Action.ApplySavedCopy() -> recreate(this::applyToNewProcess);
+            case Action.ChangeOften() -> scenario.findBusyObject().map(this::changeOften);
             case Action.Restore(boolean withStatus) -> Optional.of(restore(withStatus));
             case Action.Stamp() -> annotate("another controller", "example.com/stamp", nextRequest());
             case Action.Relabel() -> Optional.of(relabel());
@@ -210,14 +214,40 @@ final class Surroundings {
     }
 
     /** The volumes that remain are those of the current spec only if no procedure is in progress. */
-    private Optional<String> recreate() {
+    private Optional<String> recreate(Function<StoredObject, String> creation) {
         if (hasTrouble() || !installation.isAtRest()) {
             return Optional.empty();
         }
-        String deletion = delete();
+        StoredObject saved = installation.resource().orElseThrow();
+ String deletion = delete();
         installation.awaitDeletion();
         journal.add(new Journal.RecordLost());
-        return Optional.of(deletion + ", and then " + owner.create());
+        return Optional.of(deletion + ", and then " + creation.apply(saved));
+    }
+
+    private String applyToNewProcess(StoredObject saved) {
+        setOperatorRuns(false);
+        installation.create(copyOf(saved));
+        setOperatorRuns(true);
+        return "applies a saved copy after the operator has restarted";
+    }
+
+    private static ObjectNode copyOf(StoredObject saved) {
+        ObjectNode copy = saved.json().deepCopy();
+        copy.withObjectProperty("metadata").retain("name", "labels", "annotations", "finalizers");
+        return copy.without("status");
+    }
+
+    private String changeOften(StoredObject object) {
+        for (int items = BUSY_SECONDS; items >= 0; items--) {
+            installation.clientOf(object).patch(MERGE, "{\"data\": {\"items\": \"" + items + "\"}}");
+            installation.awaitIdle();
+            if (installation.problems().stream().anyMatch(it -> it.reason().equals("WriteLoop"))) {
+                throw new Violation(Promise.FOLLOWS_INPUTS, installation.describeUnrest());
+            }
+            installation.advanceClock(Duration.ofSeconds(1));
+        }
+        return object.id() + " changes every second";
     }
 
     private String restore(boolean withStatus) {
@@ -233,10 +263,8 @@ final class Surroundings {
                 .delete();
         installation.require(
                 Promise.FINALIZES, () -> installation.resource().map(it -> "its dependents are not orphaned"));
-        ObjectNode copy = saved.json().deepCopy();
-        copy.withObjectProperty("metadata").retain("name", "labels", "annotations", "finalizers");
-        JsonNode status = copy.remove("status");
-        installation.create(copy);
+        JsonNode status = saved.json().get("status");
+ installation.create(copyOf(saved));
         if (withStatus && status != null) {
             installation.resourceClient().subresource("status").patch(MERGE, "{\"status\": " + status + "}");
         }

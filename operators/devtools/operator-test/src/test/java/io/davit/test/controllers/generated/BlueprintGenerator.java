@@ -86,6 +86,15 @@ final class BlueprintGenerator {
         if (turn % 4 == 1 || (!small && dice.percent(20))) {
             addFailover();
         }
+        if (turn == 6 || (!small && dice.percent(25))) {
+            append(Form.LOGIN, append(Form.OPTIONAL_DERIVED));
+        }
+        if (turn == 3 || (!small && dice.percent(25))) {
+            append(Form.MIRROR, append(Form.FEED));
+        }
+        if (turn == 7 || (!small && dice.percent(25))) {
+            addMigratedAccount();
+        }
         boolean needsConditions =
                 methods.stream().anyMatch(it -> it.form().role == Role.TASK || it.form() == Form.CONDITION);
         String attribute = dice.<String>choice()
@@ -155,6 +164,26 @@ final class BlueprintGenerator {
         }
     }
 
+    /** Adds an account, a task that prepares it, and a call that relies on both. */
+    private void addMigratedAccount() {
+        String name = nextName(Form.ACCOUNT);
+        Method account = new Method(name, Form.ACCOUNT, List.of(), "", List.of(new Parameter("Optional<String>", name), new Parameter("ExternalIdentity", "identity")));
+        methods.add(account);
+        addCompanions(account);
+        append(Form.QUERY, account, append(Form.MIGRATION, account));
+    }
+
+    private Method append(Form form, Method... sources) {
+        String name = nextName(form);
+        List<Parameter> parameters = Stream.of(sources)
+                .map(source -> new Parameter(
+                        source.form().cardinality == Cardinality.OPTIONAL ? source.form().returnType() : source.form().resultType(),
+                        source.name()))
+                .toList();
+        methods.add(new Method(name, form, attributes(form, name), "", parameters));
+        return methods.getLast();
+    }
+
     private Form nextForm(List<Form> earlier) {
         Dice.Choice<Form> choice = dice.choice();
         for (Form form : Form.values()) {
@@ -216,7 +245,7 @@ final class BlueprintGenerator {
             case STATEFUL_SET -> sometimes(20, "recreate = true");
             case REFERENCE, OPTIONAL_REFERENCE -> dice.percent(15) ? List.of() : List.of("required = false");
             case ACCOUNT -> sometimes(50, "verifies = true");
-            case DECISION, ACTION -> List.of("keep = true");
+            case DECISION, ACTION, QUERY -> List.of("keep = true");
             case TASK, MEMBER_TASK ->
                 hasTurn(Form.TASK)
                         ? List.of("on = \"example.com/" + name + '"')

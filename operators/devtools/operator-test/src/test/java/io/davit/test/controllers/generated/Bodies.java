@@ -112,6 +112,24 @@ public final class Bodies {
                 .build();
     }
 
+    /** Takes an optional value that has no inputs, so the spec alone says whether it is empty. */
+    public ConfigMap login(Call call) {
+        if (call.spec().extra() && call.lacksArgument()) {
+            systems.reject(call, "has taken an unknown value for none");
+        }
+        return configMap(call);
+    }
+
+    public Ref<ConfigMap> feed(Call call) {
+        return Ref.to(Scenario.BUSY_CONFIG_MAP);
+    }
+
+    public ConfigMap mirror(Call call) {
+        ConfigMapBuilder mirror = configMap(call).edit();
+        call.all(ConfigMap.class).forEach(feed -> mirror.addToData(feed.getData()));
+        return mirror.build();
+    }
+
     public Service service(Call call) {
         return new ServiceBuilder()
                 .withMetadata(metadata(call, ""))
@@ -322,6 +340,14 @@ public final class Bodies {
 
     public void act(Call call) {
         systems.useAccounts(call);
+    }
+
+    public void migrate(Call call) {
+        systems.migrateAccounts(call);
+    }
+
+    public void query(Call call) {
+        systems.queryAccounts(call);
     }
 
     public void nothing(Call call) {}

@@ -1,5 +1,7 @@
 package io.davit.test.controllers.generated;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.davit.operator.Disruption;
 import io.davit.operator.ExternalIdentity;
 import io.davit.operator.Resources;
@@ -19,7 +21,8 @@ final class FakeSystems implements ManagedSystems {
     private final Map<String, String> openAccounts;
     private final List<String> misuses = new ArrayList<>();
     private final Map<String, ReplicatedSystem> systemsByPrefix = new TreeMap<>();
-    private Supplier<Map<String, Boolean>> members = Map::of;
+    private final Set<String> migratedIds = new HashSet<>();
+ private Supplier<Map<String, Boolean>> members = Map::of;
     private AccountService accounts;
 
     FakeSystems(Map<String, String> openAccounts) {
@@ -32,6 +35,7 @@ final class FakeSystems implements ManagedSystems {
         members = next;
         misuses.clear();
         systemsByPrefix.clear();
+ migratedIds.clear();
         openAccounts.clear();
         accounts = new AccountService(openAccounts, misuses::add);
     }
@@ -62,6 +66,24 @@ final class FakeSystems implements ManagedSystems {
     synchronized void useAccounts(Call call) {
         if (isJudged(call)) {
             call.idsByMethod().values().forEach(id -> accounts.use(call.method(), id));
+        }
+    }
+
+    synchronized void migrateAccounts(Call call) {
+        useAccounts(call);
+        migratedIds.addAll(call.idsByMethod().values());
+    }
+
+    synchronized void queryAccounts(Call call) {
+        useAccounts(call);
+        if (!migratedIds.containsAll(call.idsByMethod().values())) {
+            reject(call, "has used an account that was never migrated");
+        }
+    }
+
+    synchronized void reject(Call call, String misuse) {
+        if (isJudged(call)) {
+            misuses.add(call.method() + " " + misuse);
         }
     }
 

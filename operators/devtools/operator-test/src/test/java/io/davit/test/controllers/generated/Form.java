@@ -54,7 +54,13 @@ enum Form {
     DEFAULTS(Role.DEFAULTS, 0, "Sample.Spec", "defaults"),
 
     /** Only the {@link TargetGenerator} adds it. */
-    TARGET_CLUSTER(Role.DERIVED, 0, "String", "target");
+    TARGET_CLUSTER(Role.DERIVED, 0, "String", "target"),
+    // These occur only in chains of their own.
+    LOGIN(Role.DESIRED, 0, "ConfigMap", "login"),
+    FEED(Role.RELATED, 0, "ConfigMap", "feed"),
+    MIRROR(Role.DESIRED, 0, "ConfigMap", "mirror"),
+    MIGRATION(Role.TASK, 0, "void", "migrate"),
+    QUERY(Role.EXTERNAL, 0, "void", "query");
 
     final Role role;
 

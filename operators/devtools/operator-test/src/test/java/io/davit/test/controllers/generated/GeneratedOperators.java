@@ -1,5 +1,6 @@
 package io.davit.test.controllers.generated;
 
+import java.util.ArrayList;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Check;
@@ -202,7 +203,12 @@ final class GeneratedOperators implements AutoCloseable {
                 manifest("v1", "Secret", Bodies.GIVEN_SECRET, "stringData", Map.of("value", "given-password"));
         ObjectNode inTarget = secret.deepCopy();
         inTarget.withObjectProperty("metadata").put("namespace", Testbed.TARGET_PREFIX + Testbed.NAMESPACE);
-        return blueprint.findTargetMethod().isPresent() ? List.of(secret, inTarget) : List.of(secret);
+        List<ObjectNode> given = new ArrayList<>(List.of(secret));
+        blueprint.findTargetMethod().ifPresent(any -> given.add(inTarget));
+        if (blueprint.methods().stream().anyMatch(method -> method.form() == Form.FEED)) {
+            given.add(manifest("v1", "ConfigMap", Scenario.BUSY_CONFIG_MAP, "data", Map.of("items", "0")));
+        }
+        return given;
     }
 
     private static List<Scenario.Release> releases(Blueprint blueprint) {
