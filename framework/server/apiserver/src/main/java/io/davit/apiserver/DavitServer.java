@@ -7,6 +7,7 @@ import io.davit.apiserver.published.KubernetesEndpoints;
 import io.davit.apiserver.published.KubernetesEndpoints.Address;
 import io.davit.apiserver.replicas.ServerLease;
 import io.davit.apiserver.server.ServerPort;
+import io.davit.model.internal.CarrierWatchdog;
 import io.davit.pki.Keyring;
 import io.davit.pki.Kubeconfig;
 import io.davit.pki.PkiException;
@@ -44,6 +45,7 @@ public final class DavitServer implements AutoCloseable {
 
     /** Starts a server with the given options. */
     public static DavitServer start(DavitServerOptions options) {
+        CarrierWatchdog.start();
         DavitServer server = new DavitServer(options, ServerContext.start(options));
         try {
             if (options.application() == null) {
