@@ -9,16 +9,20 @@ import io.davit.model.selector.LabelSelector;
 import io.davit.operator.Admission;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
+import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.runtime.api.UnconvertedValue;
 import io.davit.operator.runtime.state.InstallationMark;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.authentication.UserInfo;
 import io.fabric8.kubernetes.client.CustomResource;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -57,7 +61,7 @@ public final class AdmissionReviews {
 
     /**
      * @param isExempt selects the requests that are admitted unchanged
-     * @param objectReader returns the JSON of the object at an API path, or null if there is none
+     * @param objectReader returns the JSON at an API path, or null if there is none
      */
     public AdmissionReviews(
             ObjectMapper mapper,
@@ -194,15 +198,19 @@ public final class AdmissionReviews {
 
     /** If the resource changes meanwhile, the API server rejects the request or sends another review. */
     private Update scaleUpdate(AdmissionWebhook webhook, JsonNode request) throws JsonProcessingException {
-        String path = webhook.kind()
-                .path(request.path("namespace").asText(), request.path("name").asText());
-        String stored = objectReader.apply(path);
-        if (stored == null) {
+        // Every operator may list its resources, but not every one may get them.
+        String selector =
+                UncachedMetadataReader.nameSelector(request.path("name").asText());
+        String path = webhook.kind().path(request.path("namespace").asText()) + "?fieldSelector="
+                + URLEncoder.encode(selector, StandardCharsets.UTF_8);
+        JsonNode stored = mapper.readTree(Objects.requireNonNullElse(objectReader.apply(path), "{}"))
+                .at("/items/0");
+        if (!stored.isObject()) {
             throw new IllegalStateException("cannot read " + path);
         }
         return ScaleSubresource.of(webhook.kind().type())
                 .orElseThrow(() -> new MalformedReviewException("the kind has no scale subresource"))
-                .toUpdate(request, mapper.readTree(stored));
+                .toUpdate(request, stored);
     }
 
     /** A Scale has no labels, so the API server cannot apply the selector to it. */

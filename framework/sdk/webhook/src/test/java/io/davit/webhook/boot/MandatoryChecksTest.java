@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.await.Await;
 import io.davit.operator.Admission;
 import io.davit.operator.Check;
 import io.davit.operator.Defaults;
@@ -11,11 +12,14 @@ import io.davit.operator.Desired;
 import io.davit.operator.Operator;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
-import io.davit.port.FreePort;
+import io.davit.operator.runtime.Operators;
 import io.davit.webhook.ApiServer;
+import io.davit.webhook.Boat;
+import io.davit.webhook.BoatV2;
+import io.davit.webhook.BoatVersions;
+import io.davit.webhook.Boats;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Namespaced;
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -25,6 +29,9 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.SpecReplicas;
 import io.fabric8.kubernetes.model.annotation.StatusReplicas;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -34,12 +41,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.support.GenericApplicationContext;
 
-/** An operator whose check compares a resource with the stored one, installed behind a Service in {@code default}. */
+/** An operator whose check compares a resource with the stored one, installed from its generated manifests. */
 @Timeout(180)
 @Tag("slow")
 class MandatoryChecksTest {
@@ -48,6 +55,9 @@ class MandatoryChecksTest {
 
     private final ApiServer server = new ApiServer();
     private final KubernetesClient client = server.client();
+
+    @TempDir
+    private Path directory;
 
     @Group("harbour.example.com")
     @Version("v1")
@@ -94,17 +104,26 @@ class MandatoryChecksTest {
         }
     }
 
+    /** Has no selector, and so no permission to get a Pier. Its check fails for a terminating one. */
+    @Operator
+    static class ShortPiers {
+
+        @Check
+        void isShort(Pier pier, Admission<Pier> admission) {
+            if (pier.isMarkedForDeletion()) {
+                throw new IllegalStateException("connection refused");
+            }
+            if (Piers.berthsOr(pier, 0) > 9) {
+                throw new Stalled("TooLong", "at most 9 berths");
+            }
+        }
+    }
+
     @BeforeEach
     void install() {
         server.installCrds(Pier.class);
         server.createNamespaceIfAbsent("shop");
         server.createNamespaceIfAbsent("kube-system");
-        client.resource("""
-                apiVersion: v1
-                kind: Service
-                metadata: {name: piers-webhook, namespace: default}
-                spec: {type: ExternalName, externalName: localhost}
-                """).create();
     }
 
     @AfterEach
@@ -113,9 +132,9 @@ class MandatoryChecksTest {
     }
 
     @Test
-    void rejectsAnEditWhereverAndHoweverItIsMade() {
+    void rejectsAnEditWhereverAndHoweverItIsMade() throws IOException {
         Resource<Pier> withoutDefaults = create("shop", "old", null);
-        try (ConfigurableApplicationContext ignored = startOperator()) {
+        try (ConfigurableApplicationContext ignored = startOperator(Piers.class)) {
             for (String namespace : List.of("shop", "default", "kube-system")) {
                 Resource<Pier> pier = create(namespace, "north", 10);
                 assertRejected(pier, "{spec: {berths: 9}}", "cannot shrink");
@@ -147,11 +166,11 @@ class MandatoryChecksTest {
     }
 
     @Test
-    void anOutageBlocksEditsButNoStatusWriteFinalizerOrDeletion() {
+    void anOutageBlocksEditsButNoStatusWriteFinalizerOrDeletion() throws IOException {
         Resource<Pier> pier = create("default", "north", 10);
         create("shop", "south", 10);
         patch(pier, "{metadata: {annotations: {team: a}}}");
-        startOperator().close();
+        startOperator(Piers.class).close();
 
         assertThatThrownBy(() -> create("shop", "new", 1)).hasMessageContaining(OUTAGE);
         assertThatThrownBy(() -> scale("south", 1)).hasMessageContaining(OUTAGE);
@@ -165,25 +184,102 @@ class MandatoryChecksTest {
         patch(pier, "{metadata: {finalizers: [example.com/wait]}}");
         pier.delete();
         assertThat(pier.require().isMarkedForDeletion()).isTrue();
+        patch(pier, "{metadata: {annotations: {davit.io/deletion-policy: Retain}}}");
         patch(pier, "{metadata: {finalizers: null}}");
         assertThat(pier.get()).isNull();
     }
 
-    private ConfigurableApplicationContext startOperator() {
-        int port = FreePort.next();
-        return new SpringApplicationBuilder(ApplicationTest.Application.class)
-                .web(WebApplicationType.NONE)
-                .properties(
-                        "spring.application.name=piers",
-                        "davit.webhook.service=piers-webhook",
-                        "davit.webhook.port=" + port,
-                        "davit.webhook.service-port=" + port,
-                        "davit.webhook.start-timeout=60s")
-                .initializers(context -> {
-                    ((GenericApplicationContext) context).registerBean(Config.class, server::config);
-                    ((GenericApplicationContext) context).registerBean(Piers.class);
-                })
-                .run();
+    @Test
+    void checksAScaleWithoutThePermissionToGetTheResource() throws IOException {
+        try (ConfigurableApplicationContext ignored = startOperator(ShortPiers.class)) {
+            create("shop", "north", 9);
+            Resource<Pier> pier = create("shop", "south", 1);
+
+            scale("south", 2);
+
+            assertThatThrownBy(() -> scale("south", 10)).hasMessageContaining("at most 9 berths");
+            assertThat(pier.require().getSpec().berths()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aFailingCheckRejectsEverythingButTheReleaseOfATerminatingResource() throws IOException {
+        Resource<Pier> live = create("shop", "south", 10);
+        try (ConfigurableApplicationContext ignored = startOperator(ShortPiers.class)) {
+            Resource<Pier> pier = create("shop", "north", 1);
+            patch(pier, "{metadata: {finalizers: [example.com/wait], annotations: {davit.io/paused: 'true'}}}");
+            pier.delete();
+
+            String retain = "annotations: {davit.io/deletion-policy: Retain}";
+            assertRejected(pier, "{metadata: {%s}, spec: {berths: 2}}".formatted(retain), OUTAGE);
+            assertRejected(pier, "{metadata: {%s, labels: {tier: gold}}}".formatted(retain), OUTAGE);
+            assertRejected(pier, "{metadata: {annotations: {davit.io/external-name: theirs}}}", OUTAGE);
+            patch(pier, "{metadata: {%s}}".formatted(retain));
+            patch(pier, "{metadata: {annotations: {kubectl.kubernetes.io/last-applied-configuration: '{}'}}}");
+            patch(pier, "{metadata: {annotations: {davit.io/paused: null}}}");
+            assertRejected(pier, "{metadata: {annotations: {davit.io/deletion-policy: Delete}}}", OUTAGE);
+            assertRejected(pier, "{metadata: {annotations: {davit.io/deletion-policy: null}}}", OUTAGE);
+
+            patch(live, "{spec: {berths: 1}}");
+        }
+        assertRejected(live, "{metadata: {annotations: {davit.io/deletion-policy: Retain}}}", OUTAGE);
+    }
+
+    @Test
+    void isReadyForItsWebhooksWhileAnotherOperatorLacksItsCrd() throws IOException {
+        try (ConfigurableApplicationContext application = startOperator(ShortPiers.class, Boats.class)) {
+            ApplicationAvailability availability = application.getBean(ApplicationAvailability.class);
+
+            Await.atMost(Duration.ofSeconds(30))
+                    .until(() -> availability.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC);
+
+            assertThat(application.getBean(Operators.class).startupErrors())
+                    .containsOnlyKeys("default/boats.harbour.example.com");
+        }
+    }
+
+    @Test
+    void isNotReadyWhileItsOnlyOperatorLacksItsCrd() throws IOException {
+        try (ConfigurableApplicationContext application = startOperator(Boats.class)) {
+            Operators operators = application.getBean(Operators.class);
+            Await.atMost(Duration.ofSeconds(30)).until(() -> operators.startupError().isPresent());
+
+            assertThat(application.getBean(ApplicationAvailability.class).getReadinessState())
+                    .isEqualTo(ReadinessState.REFUSING_TRAFFIC);
+        }
+    }
+
+    @Test
+    void isReadyForConversionsBeforeAnyOperatorHasStarted() throws IOException {
+        server.installCrds(Boat.class, BoatV2.class);
+        client.apiextensions()
+                .v1()
+                .customResourceDefinitions()
+                .withName("piers.harbour.example.com")
+                .delete();
+        try (ConfigurableApplicationContext application = startOperator(ShortPiers.class, BoatVersions.class)) {
+            assertThat(application.getBean(Operators.class).clusters()).isEmpty();
+            assertThat(application.getBean(ApplicationAvailability.class).getReadinessState())
+                    .isEqualTo(ReadinessState.ACCEPTING_TRAFFIC);
+        }
+    }
+
+    @Test
+    void convertsWithTheGeneratedPermissions() throws IOException {
+        server.installCrds(Boat.class, BoatV2.class);
+        try (ConfigurableApplicationContext ignored = startOperator(Boats.class, BoatVersions.class)) {
+            Boat boat = new Boat();
+            boat.getMetadata().setName("ada");
+            boat.setSpec(new Boat.Spec("Ada", 9, null, null));
+            client.resource(boat).create();
+
+            assertThat(client.resources(BoatV2.class).withName("ada").require().getSpec())
+                    .isEqualTo(new BoatV2.Spec("Ada", new BoatV2.Size(9), "white", null));
+        }
+    }
+
+    private ConfigurableApplicationContext startOperator(Class<?>... beans) throws IOException {
+        return GeneratedInstallation.of(server, directory, beans).start();
     }
 
     private Resource<Pier> create(String namespace, String name, @Nullable Integer berths) {

@@ -59,12 +59,7 @@ class OlmTest {
     }
 
     private Path generateBundle(Class<?>... classes) throws IOException {
-        for (Class<?> type : classes) {
-            String file = type.getName().replace('.', '/') + ".class";
-            Path copy = directory.resolve("classes").resolve(file);
-            Files.createDirectories(copy.getParent());
-            Files.copy(Path.of("target/test-classes", file), copy);
-        }
+        GeneratedInstallation.copyClasses(directory, classes);
         Generation.run(
                 Map.of("classes", directory + "/classes", "bundle", directory + "/bundle", "name", "harbour"),
                 warnings::add);
