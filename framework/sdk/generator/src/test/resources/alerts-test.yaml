@@ -162,6 +162,26 @@ tests:
   alert_rule_test:
   - {alertname: OperatorHasNoLeader, eval_time: 6m, exp_alerts: *no-leader}
 
+- name: one of two operators starts late, and a new replica is still starting
+  interval: 1m
+  input_series:
+  - {series: 'davit_operator_info{instance="a", installation="east/shop"}', values: 1x20}
+  - {series: 'davit_operator_info{instance="b", installation="east/shop"}', values: 1x20}
+  - {series: 'davit_operator_watching{instance="a", controller="pages"}', values: 1x20}
+  - {series: 'davit_operator_watching{instance="b", controller="pages"}', values: 0x20}
+  - {series: 'davit_operator_watching{instance="a", controller="extras"}', values: 0x9 1x10}
+  alert_rule_test:
+  - {alertname: OperatorNotWatching, eval_time: 4m}
+  - alertname: OperatorNotWatching
+    eval_time: 6m
+    exp_alerts:
+    - exp_labels: {severity: critical, namespace: east, installation: east/shop, controller: extras}
+      exp_annotations:
+        summary: The controller extras cannot watch its objects.
+        description: Usually a CRD or a permission is missing. The log of east/shop has the cause.
+        runbook_url: https://example.com/guide/operator-monitoring.md#an-operator-cannot-start
+  - {alertname: OperatorNotWatching, eval_time: 11m}
+
 - name: an application with only webhooks needs no leader, fails once, and loses its registration
   interval: 1m
   input_series:

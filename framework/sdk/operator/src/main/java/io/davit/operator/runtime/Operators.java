@@ -24,8 +24,8 @@ import org.springframework.context.SmartLifecycle;
 /**
  * Manages the lifecycle of all operators in the application.
  *
- * <p>They start asynchronously: a cluster that is unreachable or lacks a CRD is retried until it is usable. They stop
- * before the beans that they depend on.
+ * <p>They start asynchronously and independently: one whose cluster is unreachable, or that lacks a CRD or a permission,
+ * is retried until it can start. They stop before the beans that they depend on.
  */
 public final class Operators implements SmartLifecycle {
 
@@ -35,22 +35,22 @@ public final class Operators implements SmartLifecycle {
 
     private final Map<String, Supplier<OperatorCluster>> clusterFactories;
     private final OperatorClock clock;
-    private final Runnable onReady;
-    private final Map<String, OperatorCluster> runningClusters = new TreeMap<>();
+    private final Runnable onProgress;
+    private final Map<String, OperatorCluster> openClusters = new TreeMap<>();
     private final Map<String, String> startupErrorsByCluster = new ConcurrentSkipListMap<>();
     private final List<Thread> connectorThreads = new CopyOnWriteArrayList<>();
     private volatile boolean running;
     private volatile boolean suspended;
 
     /**
-     * @param clusterFactories the clusters by name; each supplier opens a new connection, and throws while the cluster is
-     *     unusable
-     * @param onReady called when the operators of all clusters have started
+     * @param clusterFactories the clusters by name; each supplier opens a new connection
+     * @param onProgress called when an operator may have started, or has failed to
      */
-    public Operators(Map<String, Supplier<OperatorCluster>> clusterFactories, OperatorClock clock, Runnable onReady) {
+    public Operators(
+            Map<String, Supplier<OperatorCluster>> clusterFactories, OperatorClock clock, Runnable onProgress) {
         this.clusterFactories = clusterFactories;
         this.clock = clock;
-        this.onReady = onReady;
+        this.onProgress = onProgress;
     }
 
     @Override
@@ -72,9 +72,9 @@ public final class Operators implements SmartLifecycle {
         running = false;
         connectorThreads.forEach(Thread::interrupt);
         List<OperatorCluster> open;
-        synchronized (runningClusters) {
-            open = List.copyOf(runningClusters.values());
-            runningClusters.clear();
+        synchronized (openClusters) {
+            open = List.copyOf(openClusters.values());
+            openClusters.clear();
         }
         open.forEach(OperatorCluster::close);
     }
@@ -106,7 +106,7 @@ public final class Operators implements SmartLifecycle {
                 reconnect(startupErrorsByCluster::clear);
             }
             if (value) {
-                onReady.run();
+                onProgress.run();
             }
         }
     }
@@ -128,14 +128,26 @@ public final class Operators implements SmartLifecycle {
 
     /** Returns whether the operators of every cluster have started and their caches have synced. */
     public boolean isStarted() {
-        synchronized (runningClusters) {
-            return runningClusters.size() == clusterFactories.size();
-        }
+        return isActiveEverywhere() && clusters().stream().allMatch(OperatorCluster::isStarted);
     }
 
-    /** Returns the error that keeps the operators of a cluster from starting, if any. */
+    /** Returns whether at least one operator of every cluster has started. */
+    public boolean isActiveEverywhere() {
+        return clusters().size() == clusterFactories.size();
+    }
+
+    /** Returns an error that keeps an operator from starting, if any. */
     public Optional<String> startupError() {
-        return startupErrorsByCluster.values().stream().findFirst();
+        return startupErrors().values().stream().findFirst();
+    }
+
+    /** Returns the errors that keep operators from starting, by {@code cluster} or {@code cluster/operator}. */
+    public Map<String, String> startupErrors() {
+        Map<String, String> errors = new TreeMap<>(startupErrorsByCluster);
+        openClusters()
+                .forEach(cluster -> cluster.startupErrors()
+                        .forEach((operator, error) -> errors.put(cluster.name() + "/" + operator, error)));
+        return errors;
     }
 
     /**
@@ -167,10 +179,14 @@ public final class Operators implements SmartLifecycle {
                 .toList();
     }
 
-    /** The clusters whose operators have started. */
+    /** The clusters in which at least one operator has started. */
     public List<OperatorCluster> clusters() {
-        synchronized (runningClusters) {
-            return List.copyOf(runningClusters.values());
+        return openClusters().stream().filter(OperatorCluster::isActive).toList();
+    }
+
+    private List<OperatorCluster> openClusters() {
+        synchronized (openClusters) {
+            return List.copyOf(openClusters.values());
         }
     }
 
@@ -180,8 +196,8 @@ public final class Operators implements SmartLifecycle {
             OperatorCluster cluster = null;
             try {
                 cluster = connect.get();
-                cluster.start();
-                if (registerRunningCluster(name, cluster)) {
+                cluster.startIndependently(onProgress);
+                if (register(name, cluster)) {
                     awaitShutdown();
                     return;
                 }
@@ -217,17 +233,15 @@ public final class Operators implements SmartLifecycle {
         }
     }
 
-    private boolean registerRunningCluster(String name, OperatorCluster cluster) {
-        synchronized (runningClusters) {
+    private boolean register(String name, OperatorCluster cluster) {
+        synchronized (openClusters) {
             if (!running) {
                 return false;
             }
-            runningClusters.put(name, cluster);
+            openClusters.put(name, cluster);
             startupErrorsByCluster.remove(name);
         }
-        if (isStarted()) {
-            onReady.run();
-        }
+        onProgress.run();
         return true;
     }
 }

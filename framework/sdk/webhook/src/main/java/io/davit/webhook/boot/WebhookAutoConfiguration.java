@@ -10,6 +10,7 @@ import io.davit.operator.runtime.boot.DefaultCluster;
 import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
 import io.davit.operator.runtime.boot.OperatorMode;
 import io.davit.operator.runtime.boot.OperatorProperties;
+import io.davit.operator.runtime.boot.ServedWebhooks;
 import io.davit.operator.runtime.boot.StartFailure;
 import io.davit.operator.runtime.conversion.Conversions;
 import io.davit.webhook.InProcessRegistration;
@@ -85,6 +86,14 @@ public final class WebhookAutoConfiguration {
                         new ConversionReviews(json.mapper(), conversions),
                         constraints.getIfAvailable(ConstraintCheck::none),
                         meters.getIfAvailable(CompositeMeterRegistry::new));
+    }
+
+    @Bean
+    ServedWebhooks davitServedWebhooks(ObjectProvider<Webhooks> webhooks, KubernetesJson json, Conversions conversions) {
+        ServedWebhooks.Use use = new ConversionReviews(json.mapper(), conversions).crdNames().isEmpty()
+                ? ServedWebhooks.Use.ADMISSION
+                : ServedWebhooks.Use.CONVERSION;
+        return () -> webhooks.getObject().isRunning() ? use : ServedWebhooks.Use.NONE;
     }
 
     @Bean

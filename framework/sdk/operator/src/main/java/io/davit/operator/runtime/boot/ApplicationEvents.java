@@ -34,7 +34,7 @@ record ApplicationEvents(Supplier<Operators> operators, String component, UnaryO
             return;
         }
         List<OperatorCluster> clusters = running.clusters();
-        boolean single = clusters.size() == 1 && running.isStarted();
+        boolean single = clusters.size() == 1 && running.isActiveEverywhere();
         clusters.stream()
                 .filter(cluster -> single || cluster.operators().stream().anyMatch(each -> watches(each, object)))
                 .findFirst()

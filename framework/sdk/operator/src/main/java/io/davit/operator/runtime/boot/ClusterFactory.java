@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.boot;
 
 import io.davit.operator.HomeCluster;
+import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.cluster.ControllerTokens;
 import io.davit.operator.runtime.cluster.MissingKinds;
@@ -68,11 +69,6 @@ record ClusterFactory(
                 .start();
         KubernetesClient client = clientFactory.createClient(config);
         try {
-            List<String> missing = MissingKinds.find(operatorBeans.operators().keySet(), client);
-            if (!missing.isEmpty()) {
-                throw new IllegalStateException("%s does not serve %s; install the CRDs"
-                        .formatted(config.getMasterUrl(), String.join(", ", missing)));
-            }
             return new OperatorCluster(
                     name,
                     client,
@@ -81,13 +77,23 @@ record ClusterFactory(
                     clock,
                     clusterTelemetry,
                     operatorBeans.withObjectSettings(objectSettingsFor(name)),
-                    ownServer.map(OwnServer::lastRewind).orElse(() -> ""));
-        } catch (KubernetesClientException e) {
-            client.close();
-            throw new IllegalStateException("a request to %s failed".formatted(config.getMasterUrl()), e);
+                    ownServer.map(OwnServer::lastRewind).orElse(() -> ""),
+                    plan -> requireKinds(plan, client));
         } catch (RuntimeException e) {
             client.close();
             throw e;
+        }
+    }
+
+    private static void requireKinds(OperatorPlan plan, KubernetesClient client) {
+        try {
+            List<String> missing = MissingKinds.find(List.of(plan), client);
+            if (!missing.isEmpty()) {
+                throw new IllegalStateException("%s does not serve %s; install the CRDs"
+                        .formatted(client.getMasterUrl(), String.join(", ", missing)));
+            }
+        } catch (KubernetesClientException e) {
+            throw new IllegalStateException("a request to %s failed".formatted(client.getMasterUrl()), e);
         }
     }
 

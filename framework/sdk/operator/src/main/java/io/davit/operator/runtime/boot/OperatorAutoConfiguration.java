@@ -265,7 +265,7 @@ public final class OperatorAutoConfiguration {
         return new Operators(
                 mode == OperatorMode.ENABLED ? factory.getObject().clusterConnectors(cluster::config) : Map.of(),
                 clock,
-                readiness::onOperatorsStarted);
+                readiness::onOperatorsProgress);
     }
 
     /** Like {@code spring.context.exit}, it halts before the web server, listeners and scheduled tasks start. */

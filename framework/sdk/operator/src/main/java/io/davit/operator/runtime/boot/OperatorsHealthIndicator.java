@@ -7,7 +7,10 @@ import java.util.List;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
-/** Up while every watch of every cluster is connected. A replica that is not the leader is up, too. */
+/**
+ * Up while every operator has started, and every watch of every cluster is connected. A replica that is not the leader
+ * is up, too.
+ */
 final class OperatorsHealthIndicator extends AbstractHealthIndicator {
 
     private final Operators operators;
@@ -24,9 +27,16 @@ final class OperatorsHealthIndicator extends AbstractHealthIndicator {
                 .clusters()
                 .forEach(cluster -> health.withDetail(
                         cluster.name(),
-                        (cluster.isHealthy() ? "connected" : "disconnected")
-                                + describeRole(cluster)
-                                + describeForbiddenNamespaces(cluster)));
+                        describeConnection(cluster) + describeRole(cluster) + describeForbiddenNamespaces(cluster)));
+        operators.startupErrors().forEach((name, error) -> health.withDetail(name, "cannot start: " + error));
+    }
+
+    private static String describeConnection(OperatorCluster cluster) {
+        List<String> operators = cluster.operatorsNotWatching();
+        if (operators.isEmpty()) {
+            return cluster.isHealthy() ? "connected" : "disconnected";
+        }
+        return "disconnected (%s)".formatted(String.join(", ", operators));
     }
 
     private static String describeRole(OperatorCluster cluster) {

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link ReconcileTrigger} bean. A cluster that has not started needs no trigger, because it begins by reconciling
+ * The {@link ReconcileTrigger} bean. An operator that has not started needs no trigger, because it begins by reconciling
  * every resource.
  *
  * @param operators resolved on use, because the operators may depend on the beans that trigger them

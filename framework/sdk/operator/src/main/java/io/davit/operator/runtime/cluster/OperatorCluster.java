@@ -29,9 +29,15 @@ import io.davit.operator.runtime.workqueue.Backoff;
 import io.davit.operator.runtime.workqueue.WorkerPool;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -67,8 +73,11 @@ public final class OperatorCluster implements AutoCloseable {
     private final List<RunningOperator> operators;
     private final List<RunningController> controllers;
     private final Gauges gauges;
+    private final List<Startup> startups;
+    private final Lock startLock = new ReentrantLock();
     private volatile boolean started;
-    private boolean leadershipStarted;
+    private volatile boolean leadershipStarted;
+    private boolean closed;
     private int term;
 
     /**
@@ -83,10 +92,13 @@ public final class OperatorCluster implements AutoCloseable {
             OperatorClock clock,
             Telemetry telemetry,
             OperatorBeans beans) {
-        this(name, client, json, settings, clock, telemetry, beans, () -> "");
+        this(name, client, json, settings, clock, telemetry, beans, () -> "", plan -> {});
     }
 
-    /** @param lastRewind see {@link ApiClient#lastRewind} */
+    /**
+     * @param lastRewind see {@link ApiClient#lastRewind}
+     * @param precondition throws while an operator cannot start
+     */
     public OperatorCluster(
             String name,
             KubernetesClient client,
@@ -95,7 +107,8 @@ public final class OperatorCluster implements AutoCloseable {
             OperatorClock clock,
             Telemetry telemetry,
             OperatorBeans beans,
-            Supplier<String> lastRewind) {
+            Supplier<String> lastRewind,
+            Consumer<OperatorPlan> precondition) {
         this.name = name;
         this.client = client;
         this.settings = settings;
@@ -166,7 +179,15 @@ public final class OperatorCluster implements AutoCloseable {
                         leaderOnlyClient,
                         shared))
                 .toList();
+        this.startups = createStartups(precondition, !beans.reconcilers().isEmpty());
         this.gauges = new Gauges(telemetry);
+        startups.forEach(startup -> gauges.register(
+                "davit.operator.watching",
+                "Whether the operator has started and its watches are connected",
+                "controller",
+                startup.name(),
+                startup,
+                each -> each.isWatching() ? 1 : 0));
         gauges.register(
                 "leader.election.master.status",
                 "Whether this replica is the leader",
@@ -186,6 +207,25 @@ public final class OperatorCluster implements AutoCloseable {
         if (sharding != null) {
             ShardMetrics.register(gauges, settings.lease().orElseThrow().name(), sharding, operators);
         }
+    }
+
+    private List<Startup> createStartups(Consumer<OperatorPlan> precondition, boolean hasReconcilers) {
+        Duration timeout = settings.cacheSyncTimeout();
+        List<Startup> all = new ArrayList<>();
+        for (RunningOperator operator : operators) {
+            Runnable attempt = () -> {
+                precondition.accept(operator.plan());
+                informerFactory.start(operator.discoverCaches(), timeout);
+                operator.start();
+            };
+            all.add(new Startup(operator.plan().name(), attempt, operator::isHealthy, platform));
+        }
+        if (hasReconcilers) {
+            all.add(new Startup("java-operator-sdk", josdkReconcilers::start, josdkReconcilers::isHealthy, platform));
+        }
+        controllers.forEach(
+                each -> all.add(new Startup(each.name(), () -> each.start(timeout), each::isHealthy, platform)));
+        return List.copyOf(all);
     }
 
     private Leadership newLeadership(Settings.Lease lease) {
@@ -235,34 +275,81 @@ public final class OperatorCluster implements AutoCloseable {
         return name;
     }
 
-    /**
-     * Blocks until all caches have synced. An annotated operator reconciles as soon as its own caches have synced and
-     * this replica is the leader. With sharding it waits for the others, because a shard is acquired for all of them.
-     */
+    /** Blocks until all operators have started, and throws if one cannot. */
     public void start() {
-
         selectedNamespaces.start(settings.cacheSyncTimeout());
-        new CacheSync(informerFactory, settings.cacheSyncTimeout(), platform).forEachWhenSynced(operators, operator -> {
-            operator.start();
-            if (sharding == null) {
-                startLeadership();
-            }
-        });
-        josdkReconcilers.start();
-        controllers.forEach(controller -> controller.start(settings.cacheSyncTimeout()));
-        started = true;
-        startLeadership();
+        startups.forEach(Startup::run);
+        onStartAttempt();
     }
 
-    private void startLeadership() {
-        if (!leadershipStarted) {
-            leadershipStarted = true;
-            leadership.start();
+    /**
+     * Starts each operator in the background, and retries those that cannot start. An operator reconciles as soon as its
+     * own caches have synced and this replica is the leader.
+     *
+     * @param onProgress called after each attempt
+     */
+    public void startIndependently(Runnable onProgress) {
+        selectedNamespaces.start(settings.cacheSyncTimeout());
+        startups.forEach(startup -> startup.runInBackground(() -> {
+            onStartAttempt();
+            onProgress.run();
+        }));
+    }
+
+    /**
+     * A replica in which nothing runs must not take the Lease. A shard is acquired for all operators, so with sharding
+     * the replica waits for the first attempt of each.
+     */
+    private void onStartAttempt() {
+        startLock.lock();
+        try {
+            if (closed) {
+                return;
+            }
+            boolean all = startups.stream().allMatch(Startup::isStarted);
+            boolean any = all || startups.stream().anyMatch(Startup::isStarted);
+            if (!leadershipStarted && any && (sharding == null || isSettled())) {
+                leadership.start();
+                leadershipStarted = true;
+            }
+            started = all;
+        } finally {
+            startLock.unlock();
         }
     }
 
+    /** Whether all operators have started. */
     public boolean isStarted() {
         return started;
+    }
+
+    /** Whether this replica works or stands by for at least one operator. */
+    public boolean isActive() {
+        return leadershipStarted;
+    }
+
+    /** Whether each operator has started, or has failed to. */
+    public boolean isSettled() {
+        return startups.stream().allMatch(Startup::isSettled);
+    }
+
+    /** Returns why operators cannot start, by their names. */
+    public Map<String, String> startupErrors() {
+        Map<String, String> errors = new TreeMap<>();
+        for (Startup startup : startups) {
+            if (startup.failure() instanceof String failure) {
+                errors.put(startup.name(), failure);
+            }
+        }
+        return errors;
+    }
+
+    /** Returns the names of the operators that have not started, or that have a disconnected watch. */
+    public List<String> operatorsNotWatching() {
+        return startups.stream()
+                .filter(each -> !each.isWatching())
+                .map(Startup::name)
+                .toList();
     }
 
     public boolean isLeading() {
@@ -279,11 +366,7 @@ public final class OperatorCluster implements AutoCloseable {
 
     /** Whether every watch is connected, except in {@linkplain #forbiddenNamespaces forbidden namespaces}. */
     public boolean isHealthy() {
-        return started
-                && selectedNamespaces.isHealthy()
-                && operators.stream().allMatch(RunningOperator::isHealthy)
-                && controllers.stream().allMatch(RunningController::isHealthy)
-                && josdkReconcilers.isHealthy();
+        return started && selectedNamespaces.isHealthy() && startups.stream().allMatch(Startup::isWatching);
     }
 
     /**
@@ -343,7 +426,7 @@ public final class OperatorCluster implements AutoCloseable {
     /** Lets running reconciles finish and sends their Events, then releases the leadership. */
     @Override
     public void close() {
-        started = false;
+        stopStarting();
         workerPools().forEach(pool -> pool.stop(Duration.ZERO));
         long deadline = platform.nanoTime() + settings.shutdownTimeout().toNanos();
         workerPools().forEach(pool -> pool.stop(Duration.ofNanos(deadline - platform.nanoTime())));
@@ -358,6 +441,18 @@ public final class OperatorCluster implements AutoCloseable {
         informerFactory.close();
         gauges.close();
         client.close();
+    }
+
+    private void stopStarting() {
+        startups.forEach(Startup::cancel);
+        startLock.lock();
+        try {
+            closed = true;
+            started = false;
+        } finally {
+            startLock.unlock();
+        }
+        startups.forEach(Startup::awaitCancellation);
     }
 
     /** An Event can be sent only while this replica holds the Lease. */

@@ -130,11 +130,16 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
 
     /**
      * Cancels the watch and starts again with a new list. The future completes when that list has been delivered, and
-     * never if this method is called again before.
+     * never if this method is called again before. A cache that has never synced has no readers yet, so nobody waits
+     * for it.
      */
     synchronized CompletableFuture<Void> relist() {
         if (watchThread == null) {
             return CompletableFuture.completedFuture(null); // it lists when it starts
+        }
+        if (!initialSync.isDone()) {
+            restartWatchThread(initialSync);
+            return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<Void> synced = new CompletableFuture<>();
         restartWatchThread(synced);
@@ -336,8 +341,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
                 if (code == HTTP_FORBIDDEN && accessRestoredListener != null) {
                     forbidden = true;
                     lastSyncResourceVersion = "";
-                    initialSync.complete(null);
-                    synced.complete(null);
+                    completeUnlessCancelled(synced);
                 }
             } catch (Error e) {
                 // The handler may end the process. If it does not, the watch must go on.
@@ -346,6 +350,13 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
                 consecutiveFailureCount++;
                 Causes.reportUncaught(e);
             }
+        }
+    }
+
+    /** A list from before a relist may lack objects that the filter now selects. */
+    private synchronized void completeUnlessCancelled(CompletableFuture<Void> synced) {
+        if (!isCancelled()) {
+            synced.complete(null);
         }
     }
 
@@ -413,8 +424,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
                 LOG.info("Access to {} is restored", path);
                 Objects.requireNonNull(accessRestoredListener).run();
             }
-            initialSync.complete(null);
-            synced.complete(null);
+            completeUnlessCancelled(synced);
             try {
                 handleEvents(events);
             } finally {
