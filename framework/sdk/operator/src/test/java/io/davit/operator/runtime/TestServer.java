@@ -12,6 +12,7 @@ import io.davit.registry.request.Caller;
 import io.davit.storage.Store;
 import io.davit.storage.memory.MemoryStore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -70,17 +71,20 @@ public final class TestServer implements AutoCloseable {
     }
 
     public void installCrds(Class<?>... kinds) {
-        CrdGenerator.of(List.of(kinds)).forEach(crd -> {
-            client.resource(crd).serverSideApply();
-            client.resource(crd)
-                    .waitUntilCondition(
-                            each -> each.getStatus() != null
-                                    && each.getStatus().getConditions().stream()
-                                            .anyMatch(is -> is.getType().equals("Established")
-                                                    && is.getStatus().equals("True")),
-                            10,
-                            TimeUnit.SECONDS);
-        });
+        CrdGenerator.of(List.of(kinds)).forEach(crd -> installCrd(client, crd));
+    }
+
+    public static void installCrd(KubernetesClient client, CustomResourceDefinition crd) {
+        client.resource(crd).serverSideApply();
+        client.resource(crd)
+                .waitUntilCondition(
+                        each -> each.getStatus() != null
+                                && each.getStatus().getConditions() != null
+                                && each.getStatus().getConditions().stream()
+                                        .anyMatch(is -> is.getType().equals("Established")
+                                                && is.getStatus().equals("True")),
+                        10,
+                        TimeUnit.SECONDS);
     }
 
     /** Stores an object as it is, with its UID, status and managed fields. */

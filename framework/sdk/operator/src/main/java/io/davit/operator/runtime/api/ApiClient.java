@@ -312,8 +312,15 @@ public final class ApiClient {
     public static boolean isInvalid(KubernetesClientException rejection) {
         String message = String.valueOf(rejection.getMessage());
         return Set.of(400, 413, 422).contains(rejection.getCode())
+                || isDuplicateNodePort(rejection)
                 || Stream.of("failed to create typed patch object", "request is too large", "larger than max")
                         .anyMatch(message::contains);
+    }
+
+    /** kube-apiserver reports this mistake in an update of a Service as an internal error, without a cause. */
+    public static boolean isDuplicateNodePort(KubernetesClientException rejection) {
+        return rejection.getCode() == 500
+                && String.valueOf(rejection.getMessage()).contains("duplicate nodePort");
     }
 
     /**

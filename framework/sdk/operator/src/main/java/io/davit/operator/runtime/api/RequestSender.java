@@ -114,7 +114,7 @@ record RequestSender(
             // The client would retry a denial for many seconds, after which the decision to evict is outdated.
             return exchange(withRetries(client, 0), method, path, request);
         }
-        if (contentType.equals(ApiClient.APPLY_PATCH_MEDIA_TYPE)) {
+        if (contentType.equals(ApiClient.APPLY_PATCH_MEDIA_TYPE) || path.endsWith("?dryRun=All")) {
             // The client retries each 500 for many seconds, during which an invalid object would hold a worker.
             try {
                 return exchange(singleRetryClient, method, path, request);

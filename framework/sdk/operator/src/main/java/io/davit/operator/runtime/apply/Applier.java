@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -112,30 +113,28 @@ public final class Applier {
                         describeWriteLoop(kind, manifest, previousHistory, fields, desired.methodName()), delay);
             }
         }
-        ObjectNode body = previousResult == null
-                ? manifest.withUidPrecondition(live)
-                : manifest.withResourceVersionPrecondition(baseResourceVersion(previousResult, live));
+        ObjectNode body = ReplicaHandover.keepReplicas(
+                api,
+                ownershipMetadata.operatorName(),
+                previousResult == null
+                        ? manifest.withUidPrecondition(live)
+                        : manifest.withResourceVersionPrecondition(baseResourceVersion(previousResult, live)),
+                live);
         T response;
         try {
-            response = update(
-                    kind,
-                    ReplicaHandover.keepReplicas(api, ownershipMetadata.operatorName(), body, live),
-                    live,
-                    informerCache);
+            response = update(kind, body, live, informerCache);
         } catch (KubernetesClientException e) {
-            Optional<String> strategy = UpdateStrategyPatcher.findStrategyField(e, manifest);
-            if (strategy.isPresent()) {
-                UpdateStrategyPatcher.patchStrategy(
-                        api, live, strategy.get(), manifest, ownershipMetadata.operatorName());
-                response = update(kind, manifest.withUidPrecondition(live), live, informerCache);
-            } else if (callsForRecreation(e, manifest, live, desired.settings())) {
+            if (callsForRecreation(e, manifest, live, desired.settings())) {
                 Manifest replacement = buildManifest(desired, null);
                 T created = recreate(kind, replacement, live, desired);
                 recordApply(cacheKey, desired, replacement, created, true);
                 return new ApplyResult<>(created, ApplyResult.Outcome.CREATED, fields);
-            } else {
-                throw e;
             }
+            ConflictingFields.Takeover takeover = new ConflictingFields(api, ownershipMetadata.operatorName())
+                    .takeOver(e, body, live)
+                    .orElseThrow(() -> e);
+            response = update(kind, takeover.body(), live, informerCache);
+            deletions.removedFields(desired.resource(), live, takeover.fields());
         }
 
         boolean same = response.getMetadata()

@@ -4,6 +4,8 @@ import io.davit.operator.Events;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Records an operator's deletions as Events, and remembers the latest ones for caches that have not seen them yet. */
 public final class DeletionLog {
@@ -27,6 +29,15 @@ public final class DeletionLog {
                 object,
                 "Retained",
                 "this release of the operator does not know it, and deleting it may lose data; delete it if you no longer need it");
+    }
+
+    void removedFields(HasMetadata resource, HasMetadata object, List<FieldPath> fields) {
+        recordEvent(
+                resource,
+                object,
+                "Repaired",
+                "the operator's fields were invalid together with these, which it has removed: "
+                        + fields.stream().map(FieldPath::toString).sorted().collect(Collectors.joining(", ")));
     }
 
     /** Each object has its own rate limit, so that neither a long procedure nor other Events displace these. */

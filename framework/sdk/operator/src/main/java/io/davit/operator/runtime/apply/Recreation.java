@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Decides whether an object whose update was rejected may be deleted and created again, and how. */
 final class Recreation {
@@ -64,9 +65,13 @@ final class Recreation {
      * @throws KubernetesClientException if it would reject the replacement
      */
     static void dryRunCreate(ApiClient api, Kind<?> kind, Manifest replacement) {
+        dryRunCreate(api, kind, replacement.key().namespace(), replacement.tree());
+    }
+
+    static void dryRunCreate(ApiClient api, Kind<?> kind, @Nullable String namespace, JsonNode object) {
         try {
-            String path = kind.path(replacement.key().namespace()) + "?dryRun=All&fieldValidation=Strict";
-            api.sendIgnoringResponse("POST", path, "application/json", replacement.tree());
+            String path = kind.path(namespace) + "?dryRun=All&fieldValidation=Strict";
+            api.sendIgnoringResponse("POST", path, "application/json", object);
         } catch (KubernetesClientException e) {
             if (e.getStatus() == null || !"AlreadyExists".equals(e.getStatus().getReason())) {
                 throw e;

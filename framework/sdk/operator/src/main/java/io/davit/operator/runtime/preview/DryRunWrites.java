@@ -31,6 +31,9 @@ public final class DryRunWrites implements WriteHandler {
     private final ApiClient api;
     private final Map<String, PlannedWrite> plannedWritesByPath = new LinkedHashMap<>();
 
+    /** The result of the last dry run in a search for conflicting fields. */
+    private final Map<String, ObjectNode> rehearsalsByPath = new LinkedHashMap<>();
+
     /** Above every real {@code resourceVersion}, so that no watch event supersedes a planned object. */
     private long lastSyntheticResourceVersion = Long.MAX_VALUE / 2;
 
@@ -44,6 +47,7 @@ public final class DryRunWrites implements WriteHandler {
                 .flatMap(each -> toFinding(each).stream())
                 .toList();
         plannedWritesByPath.clear();
+        rehearsalsByPath.clear();
         return findings;
     }
 
@@ -54,7 +58,11 @@ public final class DryRunWrites implements WriteHandler {
             return body;
         }
         if (requestUri.contains("dryRun=All")) {
-            return send(method, requestUri, contentType, body);
+            ObjectNode response = send(method, requestUri, contentType, body);
+            if (body.isArray()) {
+                rehearsalsByPath.put(path, response);
+            }
+            return response;
         }
         PlannedWrite before =
                 plannedWritesByPath.containsKey(path) ? plannedWritesByPath.get(path) : readLiveObject(path);
@@ -63,12 +71,13 @@ public final class DryRunWrites implements WriteHandler {
             return body;
         }
         if (!(body instanceof ObjectNode patch)) {
-            return before.plannedObject(); // JSON patches edit only managed fields
+            return before.plannedObject();
         }
         // A replacement has already passed a dry run, and nothing can pass one in a namespace that is only planned.
         ObjectNode next = before.deleted() || isInNotYetCreatedNamespace(patch)
                 ? patch.deepCopy()
-                : sendDryRun(method, requestUri, contentType, patch.deepCopy(), before);
+                : findRehearsal(path, patch)
+                        .orElseGet(() -> sendDryRun(method, requestUri, contentType, patch.deepCopy(), before));
         ObjectNode metadata = next.withObjectProperty("metadata");
         if (!metadata.has("uid")) {
             metadata.put("uid", api.platform().randomUuid());
@@ -80,6 +89,11 @@ public final class DryRunWrites implements WriteHandler {
                         : String.valueOf(++lastSyntheticResourceVersion));
         plannedWritesByPath.put(path, new PlannedWrite(before.liveObject(), next, before.deleted()));
         return next;
+    }
+
+    /** The apply that removes conflicting fields depends on a change of the managed fields, so it has no dry run of its own. */
+    private Optional<ObjectNode> findRehearsal(String path, ObjectNode patch) {
+        return patch.has("kind") ? Optional.ofNullable(rehearsalsByPath.remove(path)) : Optional.empty();
     }
 
     private ObjectNode sendDryRun(

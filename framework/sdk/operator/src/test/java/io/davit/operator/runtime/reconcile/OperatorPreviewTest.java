@@ -46,7 +46,9 @@ class OperatorPreviewTest {
 
         @Desired
         Optional<Deployment> server(Site site) {
-            return Optional.of(site.workload(Deployment.class, "schedulerName: " + scheduler))
+            return Optional.of(site.workload(
+                            Deployment.class,
+                            "schedulerName: " + scheduler + ", volumes: [{name: data, emptyDir: {}}]"))
                     .filter(any -> site.getSpec().replicas() > 0);
         }
 
@@ -79,6 +81,22 @@ class OperatorPreviewTest {
         assertThat(lines)
                 .filteredOn(line -> line.startsWith("Site "))
                 .containsExactly("Site idle", "Site unready", "Site web");
+    }
+
+    @Test
+    void showsTheRestartOfAWorkloadWhoseConflictingFieldsWouldBeRemoved() {
+        install("a", 1);
+        namespace.patch(
+                Deployment.class,
+                "a",
+                "spec: {template: {spec: {volumes: [{name: data, secret: {secretName: edited}}]}}}");
+        String version = namespace.get(Deployment.class, "a").getMetadata().getResourceVersion();
+
+        preview("");
+
+        assertThat(lines).anyMatch(line -> line.startsWith("restart")).noneMatch(line -> line.startsWith("error"));
+        assertThat(namespace.get(Deployment.class, "a").getMetadata().getResourceVersion())
+                .isEqualTo(version);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.davit.operator.runtime.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.await.Await;
+import io.davit.generator.crd.CrdGenerator;
 import io.davit.operator.Resources;
 import io.davit.operator.Template;
 import io.davit.operator.cache.Key;
@@ -44,14 +45,24 @@ public final class TestNamespace implements BeforeEachCallback {
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
     private final String name = "test-" + UUID.randomUUID();
-    private @Nullable TestServer server;
+    private @Nullable KubernetesClient client;
     private volatile Consumer<String> requestListener = request -> {};
+
+    public TestNamespace() {}
+
+    /** Uses another API server, which must have the CRD of {@link Site}. */
+    public TestNamespace(KubernetesClient client) {
+        this.client = client;
+    }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        server = context.getRoot()
-                .getStore(ExtensionContext.Namespace.GLOBAL)
-                .computeIfAbsent(TestServer.class, any -> startServer(), TestServer.class);
+        if (client == null) {
+            client = context.getRoot()
+                    .getStore(ExtensionContext.Namespace.GLOBAL)
+                    .computeIfAbsent(TestServer.class, any -> startServer(), TestServer.class)
+                    .client();
+        }
         client().resource(Template.of("metadata: {name: %s}".formatted(name)).as(Namespace.class))
                 .create();
         create(ServiceAccount.class, "default", "");
@@ -72,7 +83,7 @@ public final class TestNamespace implements BeforeEachCallback {
     }
 
     public KubernetesClient client() {
-        return Objects.requireNonNull(server).client();
+        return Objects.requireNonNull(client);
     }
 
     public ApiClient newApiClient() {
@@ -103,7 +114,7 @@ public final class TestNamespace implements BeforeEachCallback {
     }
 
     public void installCrd(Class<?> kind) {
-        Objects.requireNonNull(server).installCrds(kind);
+        CrdGenerator.of(List.of(kind)).forEach(crd -> TestServer.installCrd(client(), crd));
     }
 
     public Site createSite(String site, int replicas) {
