@@ -24,7 +24,8 @@ import java.lang.annotation.Target;
  * replicas}. It is restarted by an update, which ignores any PodDisruptionBudget.
  *
  * <p>The members are recorded in the annotation {@code <operator>/member-state}. If it is lost, it is rebuilt from the
- * live members. A request such as {@code davit.io/restart} that a new or restored resource brings along is ignored.
+ * live members. A request such as {@code davit.io/restart} acts once, however often a manifest applies it. One that a
+ * new or restored resource brings along is ignored.
  */
 @Documented
 @Target(ElementType.METHOD)

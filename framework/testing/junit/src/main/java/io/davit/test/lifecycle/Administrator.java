@@ -31,7 +31,7 @@ record Administrator(OperatorPlan plan, Installation installation, NamespaceStat
             installation.advanceUntil(() -> installation.isReady() || asked.getAsBoolean());
             JsonNode name = installation.resource().orElseThrow().annotations().path(request);
             if (name.isTextual()
-                    && state.members().noneMatch(member -> member.name().equals(name.asText()))) {
+                    && state.members().noneMatch(member -> name.asText().startsWith(member.name() + "@"))) {
                 Surroundings.patch(installation.resourceClient(), request, null);
                 description = Optional.of("the administrator withdraws the request for " + name.asText());
             }
@@ -50,7 +50,7 @@ record Administrator(OperatorPlan plan, Installation installation, NamespaceStat
                         .filter(it -> degraded.size() > 1 || it.message().contains(" is being removed"))
                         .anyMatch(it -> it.message().contains(BYPASS + "=" + member.name())))
                 .findFirst()
-                .flatMap(member -> surroundings.annotate("an administrator", BYPASS, member.name()));
+                .flatMap(member -> surroundings.request(BYPASS, member));
         bypass.ifPresent(trace);
         return bypass.isPresent();
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.apply.FieldManagers;
 import io.davit.test.fault.FailingTarget;
 import io.davit.test.lifecycle.Violation.Promise;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -42,7 +43,11 @@ final class Surroundings {
     static final String RESTART = "davit.io/restart";
     static final String REPLACE = "davit.io/replace";
     private static final int BUSY_SECONDS = 25;
- private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+    private static final PatchContext COMMAND = new PatchContext.Builder()
+            .withPatchType(PatchType.JSON_MERGE)
+            .withFieldManager(FieldManagers.ADMINISTRATOR)
+            .build();
 
     private static final String EVICTED_STATUS = """
             {"status": {"phase": "Failed", "reason": "Evicted", "conditions": [{"type": "Ready", "status": "False"}]}}""";
@@ -369,13 +374,17 @@ final class Surroundings {
     private Optional<String> requestDisruption(boolean replace, int choice) {
         Stream<StoredObject> members = state.members().filter(member -> !replace || member.is(Pod.class));
         return choose(members, choice)
-                .flatMap(member ->
-                        replace ? requestReplacement(member) : annotate("an administrator", RESTART, member.name()));
+                .flatMap(member -> replace ? requestReplacement(member) : request(RESTART, member));
     }
 
     Optional<String> requestReplacement(StoredObject member) {
         journal.add(new Journal.ReplacementRequested(member.id()));
-        return annotate("an administrator", REPLACE, member.name());
+        return request(REPLACE, member);
+    }
+
+    /** A restore may have made the operator ignore the plain name, so each request has a value of its own. */
+    Optional<String> request(String annotation, StoredObject member) {
+        return annotate("an administrator", annotation, member.name() + "@" + nextRequest());
     }
 
     /** One pod fails at a time, as replicated systems assume, unless the scenario is harsh. */
@@ -584,7 +593,7 @@ final class Surroundings {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.withObject("/metadata/" + field).put(key, value);
         try {
-            object.patch(MERGE, patch.toString());
+            object.patch(COMMAND, patch.toString());
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw e;

@@ -237,10 +237,10 @@ class MembersTest extends QuorumTests {
 
         Quorum ready = cluster.awaitReady(cluster.apply(restored));
 
-        assertThat(ready.getMetadata().getAnnotations()).doesNotContainKey("davit.io/replace");
+        assertThat(ready.getMetadata().getAnnotations()).containsEntry("davit.io/replace", "a-0");
         assertThat(steps()).containsExactlyInAnyOrder("join a-0", "join a-1");
         assertThat(uids(PersistentVolumeClaim.class)).hasSize(2).isEqualTo(volumes);
-        awaitWarning("RequestIgnored", "davit.io/replace=a-0");
+        awaitWarning("RequestIgnored", "davit.io/replace=a-0@2");
     }
 
     @Test

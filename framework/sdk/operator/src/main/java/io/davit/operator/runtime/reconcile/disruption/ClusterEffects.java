@@ -9,7 +9,6 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.runtime.reconcile.observation.Observations;
-import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Gates;
@@ -204,8 +203,8 @@ final class ClusterEffects implements ProcedureEffects {
     public void reportNewVolume(Member member) {
         String name = member.id().name();
         String remedy = member.is(Member.Trait.REPLACEABLE)
-                ? "; if it does not recover, run %s %s=%s"
-                        .formatted(annotateCommand(), Roster.Request.REPLACE.annotation, name)
+                ? "; if it does not recover, run "
+                        + rosters.commandsFor(resource.get()).make(Roster.Request.REPLACE, name)
                 : "";
         procedures
                 .events()
@@ -214,10 +213,6 @@ final class ClusterEffects implements ProcedureEffects {
                         scope.resource(),
                         "VolumeReplaced",
                         "%s has come back with a new PVC, and is treated as a new member%s".formatted(name, remedy));
-    }
-
-    private String annotateCommand() {
-        return Commands.annotate(resource.get());
     }
 
     private HasMetadata objectOf(Member member) {

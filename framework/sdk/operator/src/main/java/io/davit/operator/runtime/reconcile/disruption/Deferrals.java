@@ -58,7 +58,7 @@ final class Deferrals {
      *
      * @param since when the first of the {@link #offers} was first declined
      */
-    Report report(Instant since, Instant now, String annotateCommand) {
+    Report report(Instant since, Instant now, RequestCommands commands) {
         List<Problem> problems = new ArrayList<>();
         deferredByLine.forEach((line, deferred) -> problems.add(new Problem(
                 line.method(),
@@ -76,7 +76,7 @@ final class Deferrals {
                 first.method(),
                 first.severity(),
                 first.reason(),
-                first.message() + adviseBypass(offers().getFirst(), annotateCommand)));
+                first.message() + adviseBypass(offers().getFirst(), commands)));
         return Report.EMPTY.withProblems(problems);
     }
 
@@ -97,15 +97,12 @@ final class Deferrals {
         return names + more + (offers.size() == 1 ? " waits to " : " wait to ") + step + ": " + cause;
     }
 
-    static String adviseBypass(Offer offer, String annotateCommand) {
+    static String adviseBypass(Offer offer, RequestCommands commands) {
         String risk = offer.type() == Offer.Type.JOIN
                 ? "it then counts as a member without having joined"
                 : "this can cause an outage or lose data";
-        return " (if you have checked that the step is safe, run %s %s=%s; %s)"
+        return " (if you have checked that the step is safe, run %s; %s)"
                 .formatted(
-                        annotateCommand,
-                        Roster.Request.BYPASS.annotation,
-                        offer.member().id().name(),
-                        risk);
+                        commands.make(Roster.Request.BYPASS, offer.member().id().name()), risk);
     }
 }

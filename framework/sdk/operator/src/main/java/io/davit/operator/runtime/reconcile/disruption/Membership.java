@@ -10,7 +10,6 @@ import io.davit.operator.runtime.reconcile.dependent.DesiredRound;
 import io.davit.operator.runtime.reconcile.dependent.ObjectId;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
-import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
@@ -147,7 +146,7 @@ public final class Membership {
                         read(step, scope, roster).members(),
                         roster,
                         guarded.revisionOf(desiredOf(step)),
-                        Commands.annotate(owner))
+                        rosters.commandsFor(owner))
                         .stream())
                 .toList();
     }

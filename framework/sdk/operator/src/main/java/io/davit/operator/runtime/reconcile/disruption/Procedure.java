@@ -30,24 +30,23 @@ public final class Procedure {
     private final List<Member> members;
     private final Circumstances circumstances;
     private final ProcedureEffects effects;
-    private final String annotateCommand;
+    private final RequestCommands commands;
     private final Instant now;
     private final Deferrals deferrals = new Deferrals();
     private Roster roster;
 
-    /** @param annotateCommand the start of a command that annotates the resource */
     public Procedure(
             Roster roster,
             List<Member> members,
             Circumstances circumstances,
             ProcedureEffects effects,
-            String annotateCommand,
+            RequestCommands commands,
             Instant now) {
         this.roster = roster;
         this.members = members;
         this.circumstances = circumstances;
         this.effects = effects;
-        this.annotateCommand = annotateCommand;
+        this.commands = commands;
         this.now = now;
     }
 
@@ -98,7 +97,7 @@ public final class Procedure {
             store(roster.withLast(null).withSettled(settled));
             report = report.and(Requeue.IMMEDIATELY); // tasks may start
         }
-        return report.and(deferrals.report(effects.recordDeferred(deferrals.offers()), now, annotateCommand))
+        return report.and(deferrals.report(effects.recordDeferred(deferrals.offers()), now, commands))
                 .and(attempt.report())
                 .and(attempt.ends() ? Report.EMPTY : waiting)
                 .and(progress);
@@ -280,7 +279,7 @@ public final class Procedure {
     private Report blocked(DisruptionPlanner.Blocked blocked) {
         String advice = blocked.needsDecision()
                         && Deadlocks.endOfGracePeriod(roster, now).isEmpty()
-                ? Deferrals.adviseBypass(blocked.step(), annotateCommand)
+                ? Deferrals.adviseBypass(blocked.step(), commands)
                 : "";
         return Report.of(problem(
                         Problem.PROGRESSING, Deferrals.describe(List.of(blocked.step()), blocked.cause()) + advice))

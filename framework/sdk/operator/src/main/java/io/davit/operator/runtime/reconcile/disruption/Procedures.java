@@ -8,7 +8,6 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.call.Call;
 import io.davit.operator.runtime.reconcile.observation.Observations;
-import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Gates;
 import io.davit.operator.runtime.reconcile.step.Report;
@@ -36,23 +35,36 @@ public record Procedures(
         Events events,
         BackgroundWork calls) {
 
-    /** Stores the roster, and reports the requests that it has dropped unread. */
+    /** Stores the roster, and reports the requests that have no effect. */
     public void store(CurrentResource resource, Roster roster) {
-        Map<Roster.Request, String> ignored = RosterAnnotation.requestsOf(resource.get());
-        ignored.keySet().removeAll(rosters.read(resource.get()).requests().keySet());
+        Requests before = rosters.requestsOf(resource.get());
+        Map<Roster.Request, String> foreign = before.pending();
+        foreign.keySet().removeAll(rosters.read(resource.get()).requests().keySet());
         resource.wrote(rosters.write(resource.get(), roster));
-        ignored.forEach((request, member) -> events.warning(
-                resource.get(),
+        foreign.keySet()
+                .forEach(request -> reportIgnored(resource.get(), request, before, "predates this resource's members"));
+        before.repeated()
+                .forEach(request -> reportIgnored(resource.get(), request, before, "has had this value before"));
+    }
+
+    private void reportIgnored(HasMetadata resource, Roster.Request request, Requests requests, String cause) {
+        String member = RequestLog.memberOf(requests.values().getOrDefault(request, ""));
+        events.warning(
+                resource,
                 "RequestIgnored",
-                "Removed the annotation %s, which predates this resource's members; if you still want it, run %s %s=%s"
-                        .formatted(request.annotation, Commands.annotate(resource.get()), request.annotation, member)));
+                "Ignored the annotation %s, which %s; to make a new request, run %s"
+                        .formatted(
+                                request.annotation,
+                                cause,
+                                rosters.commandsFor(resource).make(request, member)));
     }
 
     /** Completes a {@link ProcedureEffects#storeDeferral} that has failed. Nothing else may precede this. */
     public void storePendingDeferral(CurrentResource resource, MemberMemory memory) {
         memory.pendingDeferral()
                 .filter(deferral -> deferral.stored().equals(rosters.text(resource.get())))
-                .map(deferral -> deferral.roster().withRequests(RosterAnnotation.requestsOf(resource.get())))
+                .map(deferral -> deferral.roster()
+                        .withRequests(rosters.requestsOf(resource.get()).pending()))
                 .ifPresent(roster -> resource.wrote(rosters.write(resource.get(), roster)));
         memory.setPendingDeferral(null);
     }
@@ -95,19 +107,22 @@ public record Procedures(
             boolean taskUnderWay) {
         Key key = Key.of(resource.get());
         Roster roster = rosters.read(resource.get());
+        if (!rosters.requestsOf(resource.get()).isRecorded()) {
+            store(resource, roster);
+        }
         Map<Step, MemberGroup> groups = membership.readAll(scope, roster);
         List<Member> members = groups.values().stream()
                 .flatMap(group -> group.members().stream())
                 .toList();
         ProcedureEffects effects = new ClusterEffects(this, membership, groups, resource, scope, observations);
-        String command = Commands.annotate(resource.get());
+        RequestCommands commands = rosters.commandsFor(resource.get());
         try {
             Circumstances circumstances =
                     new Circumstances(taskUnderWay || hasCallOnSystem(key), deadlocks, membership.revisions());
-            return new Procedure(roster, members, circumstances, effects, command, scope.now())
+            return new Procedure(roster, members, circumstances, effects, commands, scope.now())
                     .run()
-                    .and(checkRequests(roster, members, command))
-                    .and(checkVolumes(roster, members, command))
+                    .and(checkRequests(roster, members, commands))
+                    .and(checkVolumes(roster, members, commands))
                     .and(Requeue.at(
                             Deadlocks.endOfGracePeriod(roster, scope.now()).orElse(null)));
         } finally {
@@ -134,7 +149,7 @@ public record Procedures(
     }
 
     /** Only an administrator can end this, because the pod may hold the last copy of the data. */
-    private static Report checkVolumes(Roster roster, List<Member> members, String command) {
+    private static Report checkVolumes(Roster roster, List<Member> members, RequestCommands commands) {
         return Report.EMPTY.withProblems(members.stream()
                 .filter(each -> each.is(Member.Trait.VOLUME_TERMINATING)
                         && roster.phaseOf(each.id()) instanceof Roster.Phase phase
@@ -144,12 +159,16 @@ public record Procedures(
                         null,
                         Severity.WAITING,
                         "VolumeTerminating",
-                        "%1$s loses its data at its next restart, because its PVC is being deleted; to replace it now, run %2$s %3$s=%1$s"
-                                .formatted(each.id().name(), command, Roster.Request.REPLACE.annotation)))
+                        "%s loses its data at its next restart, because its PVC is being deleted; to replace it now, run %s"
+                                .formatted(
+                                        each.id().name(),
+                                        commands.make(
+                                                Roster.Request.REPLACE,
+                                                each.id().name()))))
                 .toList());
     }
 
-    private static Report checkRequests(Roster roster, List<Member> members, String command) {
+    private static Report checkRequests(Roster roster, List<Member> members, RequestCommands commands) {
         Report report = Report.EMPTY;
         for (Roster.Request request : new TreeSet<>(roster.requests().keySet())) {
             boolean podsOnly = request == Roster.Request.REPLACE;
@@ -160,12 +179,11 @@ public record Procedures(
                         null,
                         Severity.WAITING,
                         "UnknownMember",
-                        "'%s' is not a member%s; run %s %s-"
+                        "'%s' is not a member%s; run %s"
                                 .formatted(
                                         roster.requests().get(request),
                                         podsOnly ? " pod" : "",
-                                        command,
-                                        request.annotation))));
+                                        commands.withdraw(request)))));
             }
         }
         return report;

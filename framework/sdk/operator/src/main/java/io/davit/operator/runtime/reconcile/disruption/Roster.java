@@ -1,8 +1,6 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
 import io.davit.operator.cache.Key;
-import io.davit.operator.runtime.reconcile.step.Annotations;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The durable record of a resource's members. It tells a repair from a join, and lets a removal outlast a crash.
  *
  * @param last the latest disruption, until that member is ready or gone and no other follows
- * @param requests the name of the member in each of an administrator's annotations
+ * @param requests the name of the member in each request that has not been dealt with
  * @param settled for each group, the revision that all of its members were last ready with
  */
 public record Roster(
@@ -58,7 +56,7 @@ public record Roster(
         }
     }
 
-    /** An annotation with which an administrator names a member. The operator removes it when it has acted on it. */
+    /** An annotation with which an administrator names a member. Each value acts once; see {@link RequestLog}. */
     public enum Request {
         RESTART("davit.io/restart"),
         REPLACE("davit.io/replace"),
@@ -68,12 +66,6 @@ public record Roster(
 
         Request(String annotation) {
             this.annotation = annotation;
-        }
-
-        public boolean names(HasMetadata member, HasMetadata resource) {
-            return Annotations.get(resource, annotation)
-                    .map(String::strip)
-                    .equals(Optional.of(member.getMetadata().getName()));
         }
     }
 

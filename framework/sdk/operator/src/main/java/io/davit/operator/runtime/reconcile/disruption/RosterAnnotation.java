@@ -12,6 +12,7 @@ import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.runtime.apply.ConditionalPatch;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.step.Annotations;
@@ -20,7 +21,6 @@ import io.davit.operator.runtime.state.StateAnnotation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -80,7 +80,7 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
                                     last.path("duringOutage").asBoolean(),
                                     last.path("provenRevision").textValue())
                             : null,
-                    requestsOf(resource),
+                    Requests.of(resource, json).pending(),
                     readStrings(json.path("settled")));
         } catch (JsonProcessingException | IllegalArgumentException | DateTimeException e) {
             throw new Stalled(
@@ -95,27 +95,56 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
     }
 
     /** Returns the requests in the annotations, including those that were made for another resource. */
-    static Map<Roster.Request, String> requestsOf(HasMetadata resource) {
-        Map<Roster.Request, String> requests = new EnumMap<>(Roster.Request.class);
-        for (Roster.Request request : Roster.Request.values()) {
-            Annotations.get(resource, request.annotation).ifPresent(name -> requests.put(request, name.strip()));
-        }
-        return requests;
+    Requests requestsOf(HasMetadata resource) {
+        return requestsOf(plan.name(), resource);
     }
 
-    /** Stores the roster and removes the requests that it does not have, in one write. */
+    private static Requests requestsOf(String operatorName, HasMetadata resource) {
+        try {
+            JsonNode json =
+                    MAPPER.readTree(Annotations.get(resource, operatorName + StateAnnotation.MEMBER_STATE_SUFFIX)
+                            .orElse("{}"));
+            return Requests.of(resource, json);
+        } catch (JsonProcessingException e) {
+            return Requests.of(resource, MAPPER.missingNode()); // reading the roster reports it
+        }
+    }
+
+    /** Returns whether a restart or a replacement of the member has been requested, and has not taken place. */
+    public static boolean isDisruptionRequested(String operatorName, HasMetadata resource, HasMetadata member) {
+        Map<Roster.Request, String> pending = requestsOf(operatorName, resource).pending();
+        return Stream.of(Roster.Request.RESTART, Roster.Request.REPLACE)
+                .anyMatch(request -> member.getMetadata().getName().equals(pending.get(request)));
+    }
+
+    RequestCommands commandsFor(HasMetadata resource) {
+        return new RequestCommands(Commands.annotate(resource), requestsOf(resource));
+    }
+
+    /** Stores the roster, and records the requests that it does not have as dealt with, in one write. */
     HasMetadata write(HasMetadata resource, Roster roster) {
+        Requests before = requestsOf(resource);
+        Requests after = before.retain(roster.requests().keySet(), request -> sourceOf(request, resource));
+        ObjectNode state = toJson(resource, roster);
+        after.writeTo(state);
         ObjectNode patch = MAPPER.createObjectNode();
         ObjectNode annotations =
-                patch.putObject("metadata").putObject("annotations").put(key(), toJson(resource, roster));
-
-        Stream.of(Roster.Request.values())
-                .filter(request -> !roster.requests().containsKey(request))
+                patch.putObject("metadata").putObject("annotations").put(key(), state.toString());
+        before.values().keySet().stream()
+                .filter(request -> !after.values().containsKey(request))
                 .forEach(request -> annotations.putNull(request.annotation));
         return ConditionalPatch.merge(api, plan.name(), resource, patch, resources);
     }
 
-    private String toJson(HasMetadata resource, Roster roster) {
+    /** Cached objects have no managed fields. The write's precondition rejects a newer version. */
+    private RequestLog.Source sourceOf(Roster.Request request, HasMetadata resource) {
+        Key key = Key.of(resource);
+        return UncachedMetadataReader.fetch(api, Kind.of(resource), key.namespace(), key.name())
+                .map(live -> Requests.sourceOf(request, live))
+                .orElse(RequestLog.Source.UNKNOWN);
+    }
+
+    private ObjectNode toJson(HasMetadata resource, Roster roster) {
         ObjectNode json =
                 MAPPER.createObjectNode().put("uid", resource.getMetadata().getUid());
         ArrayNode members = json.putArray("members");
@@ -141,7 +170,7 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
                 node.put("provenRevision", revision);
             }
         }
-        return json.toString();
+        return json;
     }
 
     private static void writeStrings(Map<String, String> strings, ObjectNode json, String field) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param disruptedAt null unless the operator has taken it out of service
  */
 public record StuckMember(
-        String name, Remedy remedy, @Nullable Instant disruptedAt, String annotateCommand) {
+        String name, Remedy remedy, @Nullable Instant disruptedAt, RequestCommands commands) {
 
     /** After this time, a member is no longer assumed to be starting. */
     private static final Duration PATIENCE = Duration.ofMinutes(10);
@@ -36,7 +36,7 @@ public record StuckMember(
     public record Evidence(boolean faulty, boolean mayComeFromData, int restarts, Instant notReadySince, Instant now) {}
 
     static Optional<StuckMember> find(
-            String group, List<Member> members, Roster roster, Optional<String> revision, String annotateCommand) {
+            String group, List<Member> members, Roster roster, Optional<String> revision, RequestCommands commands) {
         List<Member> unready = members.stream()
                 .filter(each -> each.health() != Member.Health.READY
                         && roster.phaseOf(each.id()) instanceof Roster.Phase phase
@@ -58,7 +58,7 @@ public record StuckMember(
                                         && last.member().equals(each.id())
                                 ? last.slotSince()
                                 : null,
-                        annotateCommand));
+                        commands));
     }
 
     /** Returns advice once the evidence supports it. A replacement deletes data, so it is never advised early. */
@@ -69,9 +69,8 @@ public record StuckMember(
             return evidence.faulty() || overdue ? Optional.of(adviseRevert(name)) : Optional.empty();
         }
         return overdue && evidence.mayComeFromData()
-                ? Optional.of(
-                        "if the data of %1$s is damaged or lost, replace the member, which deletes its PVCs: %2$s %3$s=%1$s"
-                                .formatted(name, annotateCommand, Roster.Request.REPLACE.annotation))
+                ? Optional.of("if the data of %s is damaged or lost, replace the member, which deletes its PVCs: %s"
+                        .formatted(name, commands.make(Roster.Request.REPLACE, name)))
                 : Optional.empty();
     }
 

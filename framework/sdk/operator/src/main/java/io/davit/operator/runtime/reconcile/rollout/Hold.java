@@ -14,7 +14,7 @@ import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.apply.ReplicaHandover;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.dependent.ObjectUsage;
-import io.davit.operator.runtime.reconcile.disruption.Roster;
+import io.davit.operator.runtime.reconcile.disruption.RosterAnnotation;
 import io.davit.operator.runtime.reconcile.rollout.Fingerprint.Hash;
 import io.davit.operator.runtime.reconcile.rollout.Fingerprint.Marker;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Applied;
@@ -166,7 +166,7 @@ final class Hold {
         }
         if (live != null
                 && !isScalable(step)
-                && (Roster.Request.RESTART.names(live, owner) || Roster.Request.REPLACE.names(live, owner))) {
+                && RosterAnnotation.isDisruptionRequested(rollouts.plan().name(), owner, live)) {
             changes.require(Need.POSSIBLE_FAILOVER);
         }
         return Optional.ofNullable(live).map(it -> keep(step, updateLiveFields(step, desired.object(), it)));

@@ -71,6 +71,6 @@ class DeferralsTest {
     }
 
     private Report report(Instant now) {
-        return deferrals.report(Instant.EPOCH, now, "annotate");
+        return deferrals.report(Instant.EPOCH, now, RequestCommands.startingWith("annotate"));
     }
 }

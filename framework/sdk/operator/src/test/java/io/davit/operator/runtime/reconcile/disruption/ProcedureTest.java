@@ -280,7 +280,14 @@ class ProcedureTest {
         Members members = Members.of(description);
         effects.roster = members.roster();
         Circumstances circumstances = new Circumstances(false, Deadlocks.NONE, Map.of(Members.GROUP, revision));
-        return new Procedure(members.roster(), members.list(), circumstances, effects, "annotate", now).run();
+        return new Procedure(
+                        members.roster(),
+                        members.list(),
+                        circumstances,
+                        effects,
+                        RequestCommands.startingWith("annotate"),
+                        now)
+                .run();
     }
 
     private static String messagesOf(Report report) {

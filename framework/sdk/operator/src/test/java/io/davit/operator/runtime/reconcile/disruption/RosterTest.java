@@ -64,10 +64,17 @@ class RosterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"RESTART, main-1, true", "RESTART, main-2, false", "REPLACE, main-1, false"})
-    void annotationNamesOneMember(Request request, String member, boolean expected) {
-        Item resource = object(Item.class, "main", "metadata: {annotations: {davit.io/restart: ' main-1 '}}");
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        davit.io/restart: ' main-1 '          | true
+        davit.io/replace: main-1@2027-01-05   | true
+        davit.io/restart: main-11             | false
+        davit.io/bypass-guard: main-1         | false
+        davit.io/restart: main-1, items/member-state: '{"requests": {"davit.io/restart": {"handled": ["main-1"]}}}' | false
+        """)
+    void annotationNamesOneMember(String annotations, boolean expected) {
+        Item resource = object(Item.class, "main", "metadata: {annotations: {" + annotations + "}}");
 
-        assertThat(request.names(object(Pod.class, member), resource)).isEqualTo(expected);
+        assertThat(RosterAnnotation.isDisruptionRequested("items", resource, object(Pod.class, "main-1")))
+                .isEqualTo(expected);
     }
 }

@@ -74,6 +74,11 @@ class StuckMemberTest {
 
     private static Optional<StuckMember> find(String description, String group, @Nullable String revision) {
         Members members = Members.of(description);
-        return StuckMember.find(group, members.list(), members.roster(), Optional.ofNullable(revision), "annotate");
+        return StuckMember.find(
+                group,
+                members.list(),
+                members.roster(),
+                Optional.ofNullable(revision),
+                RequestCommands.startingWith("annotate"));
     }
 }
