@@ -53,7 +53,8 @@ public @interface Desired {
 
     /**
      * Whether a Job runs once per pod template. It is ready only when it is complete. A change that would replace or
-     * prune the Job waits until it has completed or failed, or someone deletes it.
+     * prune the Job waits until it has completed or failed, or someone deletes it. It does not wait for a Job that is
+     * stuck before the start of its first container, as with an image that cannot be pulled.
      */
     boolean once() default false;
 

@@ -151,7 +151,9 @@ final class OperatorPermissions {
 
     private void addDesiredObjectRules(Step step) {
         Desired desired = step.desiredAnnotation();
-        if (step.returnsWorkload() && desired.awaited() && !step.kinds().equals(List.of(CronJob.class))) {
+        if (step.returnsWorkload()
+                && (desired.awaited() || desired.once())
+                && !step.kinds().equals(List.of(CronJob.class))) {
             String reason = qualifiedStepName(step) + FOR_POD_CAUSES;
             add(Permission.forKind(Pod.class, "", reason, "list"), desired.anyNamespace());
             add(Permission.forKind(Event.class, "", reason, "list"), desired.anyNamespace());

@@ -159,6 +159,7 @@ final class GuaranteeChecker {
                 object.id() + " of another release was deleted");
         require(
                 !object.isUnfinishedJob()
+                        || !state.hasStartedPod(object)
                         || !owned
                         || state.methodOf(object)
                                 .filter(step -> step.desiredAnnotation().once())

@@ -73,6 +73,18 @@ final class NamespaceState {
         return !componentOf(object).isMissingNode() && methodOf(object).isEmpty();
     }
 
+    /** Returns whether a pod of the Job has, or may have had, a container that ran. */
+    boolean hasStartedPod(StoredObject job) {
+        return job.json().at("/status/failed").asInt()
+                                + job.json().at("/status/succeeded").asInt()
+                        > 0
+                || all(Pod.class)
+                        .filter(pod -> pod.isOwnedBy(job))
+                        .map(pod -> pod.json().path("status"))
+                        .anyMatch(status ->
+                                status.findValue("running") != null || status.findValue("terminated") != null);
+    }
+
     /** Returns the unfinished Jobs that have no running pod, as with an image that cannot be pulled. */
     Stream<StoredObject> stuckJobs() {
         return all().filter(job -> job.isUnfinishedJob()

@@ -290,7 +290,7 @@ public final class Applier {
         HasMetadata resource = desired.resource();
         Recreation.dryRunCreate(api, kind, replacement);
         if (desired.settings().once()) {
-            RunningJobs.awaitEnd(live);
+            new RunningJobs(api).requireDeletable(live);
         }
         ownership.requireOwnerUnchanged(resource);
         ownership.delete(

@@ -10,6 +10,7 @@ import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.apply.RunningJobs;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
@@ -100,9 +101,11 @@ public record DesiredObjects(
         if (arguments.step().desiredAnnotation().once()) {
             // Pruning would stop a Job that is no longer returned, and one with another name would run beside it.
             Set<Key> returned = desired.stream().map(DesiredObject::key).collect(Collectors.toSet());
+            boolean pruned = arguments.permit().allows(Permit.DELETE)
+                    && !arguments.step().desiredAnnotation().keep();
             liveObjects(owner, arguments.step()).stream()
                     .filter(job -> !returned.contains(Key.of(job)))
-                    .forEach(RunningJobs::awaitEnd);
+                    .forEach(pruned ? new RunningJobs(planner.api())::requireDeletable : RunningJobs::awaitEnd);
         }
         return desired.stream()
                 .map(each -> planChange(each, arguments, scope.now()))
