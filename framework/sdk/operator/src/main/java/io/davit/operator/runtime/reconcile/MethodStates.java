@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.runtime.reconcile.disruption.MemberMemory;
 import io.davit.operator.runtime.reconcile.external.ExternalState;
+import io.davit.operator.runtime.reconcile.finalization.FinalizerMemory;
 import io.davit.operator.runtime.reconcile.task.TaskMethod;
 import java.util.Map;
 
@@ -15,4 +16,5 @@ record MethodStates(
         Map<String, TaskMethod> tasks,
         MemberMemory members,
         LastAcceptedSpec acceptedSpec,
-        PresumedReadiness presumedReadiness) {}
+        PresumedReadiness presumedReadiness,
+        FinalizerMemory finalizer) {}

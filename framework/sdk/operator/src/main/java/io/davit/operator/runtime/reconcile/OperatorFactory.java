@@ -52,7 +52,9 @@ import io.davit.operator.runtime.reconcile.finalization.CleanupRules;
 import io.davit.operator.runtime.reconcile.finalization.ExternalCleanup;
 import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.Finalizer;
+import io.davit.operator.runtime.reconcile.finalization.FinalizerMemory;
 import io.davit.operator.runtime.reconcile.finalization.Installation;
+import io.davit.operator.runtime.reconcile.finalization.SuspendedResources;
 import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
 import io.davit.operator.runtime.reconcile.observation.Observer;
 import io.davit.operator.runtime.reconcile.placement.ClusterObjects;
@@ -238,7 +240,7 @@ final class OperatorFactory {
                 plan, pacing, caches.resources(), api, shared.selectedNamespaces(), shared.clock());
         Reconciliation reconciliation = new Reconciliation(
                 plan,
-                new Preparation(plan, checks, finalizer, calls),
+                new Preparation(plan, checks, finalizer, calls, home.pruner()),
                 resolver,
                 invoker,
                 objects,
@@ -261,7 +263,16 @@ final class OperatorFactory {
                 reconciliation,
                 finalization,
                 installation,
-                new UnselectedResources(plan, finalization, installation, statusWriter, newTaskCopies(), reporter),
+                new UnselectedResources(
+                        plan,
+                        reconciliation.preparation(),
+                        objects.placements().annotation(),
+                        finalization,
+                        installation,
+                        statusWriter,
+                        newTaskCopies(),
+                        reporter),
+                new SuspendedResources(api, plan.name(), finalizer),
                 objects,
                 calls,
                 limiter,
@@ -436,7 +447,8 @@ final class OperatorFactory {
                     tasks,
                     new MemberMemory(),
                     new LastAcceptedSpec(revisions),
-                    new PresumedReadiness());
+                    new PresumedReadiness(),
+                    new FinalizerMemory());
         };
     }
 

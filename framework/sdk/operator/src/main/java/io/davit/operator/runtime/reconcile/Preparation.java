@@ -5,6 +5,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.runtime.apply.TargetOwnershipMetadata;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
+import io.davit.operator.runtime.reconcile.dependent.Pruner;
 import io.davit.operator.runtime.reconcile.external.ExternalState;
 import io.davit.operator.runtime.reconcile.external.StateRules;
 import io.davit.operator.runtime.reconcile.finalization.Finalizer;
@@ -23,7 +24,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What precedes the methods of a reconciliation: the stored state, the defaults, the checks and the finalizers. */
-record Preparation(OperatorPlan plan, SpecChecks checks, Finalizer finalizer, BackgroundWork backgroundWork) {
+record Preparation(
+        OperatorPlan plan, SpecChecks checks, Finalizer finalizer, BackgroundWork backgroundWork, Pruner pruner) {
 
     /**
      * @param resource what the methods receive; null if they must not run
@@ -36,12 +38,7 @@ record Preparation(OperatorPlan plan, SpecChecks checks, Finalizer finalizer, Ba
         ExternalState state = states.external();
         HasMetadata defaulted;
         try {
-            state.load(resource.get());
-            if (plan.needsFinalizer()
-                    && !finalizer.isPresentOn(resource.get())
-                    && (StateRules.mayHaveWork(state.store().state()) || hasTarget(resource.get()))) {
-                add(finalizer, resource, state); // a replacement has removed it, and its spec may be rejected
-            }
+            restoreFinalizers(resource, states); // its spec may be rejected
             switch (checks.evaluate(resource.get())) {
                 case SpecChecks.Accepted accepted -> defaulted = accepted.resource();
                 case SpecChecks.Rejected rejected -> {
@@ -56,10 +53,7 @@ record Preparation(OperatorPlan plan, SpecChecks checks, Finalizer finalizer, Ba
             return new Result(null, Failure.of(resource.get(), "state", e).report());
         }
         if (plan.needsFinalizer()) {
-            add(finalizer, resource, state);
-        }
-        if (plan.hasOrderedTeardown()) {
-            add(finalizer.teardownFinalizer(), resource, state);
+            addFinalizers(resource, states);
         }
         if (plan.managesRunningSystem()) {
             states.acceptedSpec().remember(resource.get());
@@ -71,6 +65,37 @@ record Preparation(OperatorPlan plan, SpecChecks checks, Finalizer finalizer, Ba
                         ? Specs.withSpec(resource.get(), custom.getSpec(), "defaults")
                         : resource.get(),
                 Report.of(states.acceptedSpec().store(resource.get(), now)));
+    }
+
+    /**
+     * Loads the stored state, and puts back what {@code kubectl replace} has dropped. A resource for which nothing was
+     * begun gets no finalizer here, because that would hold up its deletion, and make its cleanups due.
+     */
+    void restoreFinalizers(CurrentResource resource, MethodStates states) {
+        states.external().load(resource.get());
+        if (plan.needsFinalizer()
+                && !resource.get().isMarkedForDeletion()
+                && (finalizer.isPresentOn(resource.get()) || mayHaveWork(resource.get(), states))) {
+            addFinalizers(resource, states);
+        }
+    }
+
+    /** A dependent that garbage collection would not delete was created only after the finalizer had been added. */
+    private boolean mayHaveWork(HasMetadata resource, MethodStates states) {
+        return states.finalizer().wasPresent()
+                || StateRules.mayHaveWork(states.external().store().state())
+                || hasTarget(resource)
+                || !pruner.planner()
+                        .all(null, pruner.dependentsOf(Key.of(resource)))
+                        .isEmpty();
+    }
+
+    private void addFinalizers(CurrentResource resource, MethodStates states) {
+        add(finalizer, resource, states.external());
+        states.finalizer().markPresent();
+        if (plan.hasOrderedTeardown()) {
+            add(finalizer.teardownFinalizer(), resource, states.external());
+        }
     }
 
     private boolean hasTarget(HasMetadata resource) {

@@ -116,6 +116,10 @@ record Reconciliation(
             if (Annotations.isPaused(resource.get())) {
                 backgroundWork.interruptLongRunningCalls(key);
                 add(Report.of(Annotations.PAUSE));
+                attempt("state", () -> {
+                    preparation.restoreFinalizers(resource, states);
+                    return Report.EMPTY;
+                });
                 return writeStatus(begin(resource.get(), false), found -> new Diagnosis.Explained(found, true));
             }
             Preparation.Result prepared = preparation.run(resource, states, now);

@@ -17,6 +17,7 @@ import io.davit.operator.runtime.reconcile.call.CallLimiter;
 import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage.Cause;
 import io.davit.operator.runtime.reconcile.finalization.Installation;
+import io.davit.operator.runtime.reconcile.finalization.SuspendedResources;
 import io.davit.operator.runtime.reconcile.reuse.Reuse;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Report;
@@ -49,6 +50,7 @@ record ResourceReconciler(
         Finalization finalization,
         Installation installation,
         UnselectedResources unselected,
+        SuspendedResources suspended,
         ObjectSteps objects,
         BackgroundWork backgroundWork,
         CallLimiter limiter,
@@ -127,6 +129,7 @@ record ResourceReconciler(
         reconciliation.rollouts().forget(key);
         states.reset(key);
         reporter.forget(key);
+        suspended.forget(key);
     }
 
     private ReconcileResult reconcileWatched(HasMetadata resource, Optional<ObjectChanges> changes, Instant now) {
@@ -140,6 +143,8 @@ record ResourceReconciler(
         ResourceState state = states.getOrCreate(Key.of(resource));
         CurrentResource current = track(resource, methods);
         state.markWatched();
+        suspended.restoreIfReplaced(current);
+        suspended.forget(Key.of(resource));
         objects.placements().annotation().restoreIfDropped(current);
         if (!resource.isMarkedForDeletion()) {
             installation.adopt(current);
@@ -223,12 +228,15 @@ record ResourceReconciler(
             return RETRY_WITH_BACKOFF;
         }
         boolean watched = states.getOrCreate(key).wasWatched();
+        CurrentResource current = track(resource, methods);
+        suspended.restoreIfReplaced(current);
         // No watch reports a change to this resource, so it is polled.
-        return switch (unselected.run(track(resource, methods), methods, watched, now)) {
+        return switch (unselected.run(current, methods, watched, now)) {
             case NOTHING -> new ReconcileResult.Gone();
             case RETRY -> RETRY_WITH_BACKOFF;
             case AWAIT_DELETION -> {
                 forget(key); // another installation may work on it before it returns
+                suspended.remember(current.get());
                 yield RETRY_WITH_BACKOFF;
             }
         };

@@ -5,6 +5,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage.Cause;
 import io.davit.operator.runtime.reconcile.finalization.Installation;
+import io.davit.operator.runtime.reconcile.placement.PlacementAnnotation;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.task.TaskCopies;
@@ -21,6 +22,8 @@ import java.util.List;
 /** Ends the work on the resources that exist but do not match the operator's selector. */
 record UnselectedResources(
         OperatorPlan plan,
+        Preparation preparation,
+        PlacementAnnotation placements,
         Finalization finalization,
         Installation installation,
         StatusWriter<HasMetadata> statusWriter,
@@ -65,8 +68,9 @@ record UnselectedResources(
     }
 
     private void suspend(CurrentResource resource, MethodStates methods, boolean watched, Instant now) {
-        // The client that has removed the label may have removed the annotations too.
-        methods.external().load(resource.get());
+        // The client that has removed the label may have removed the annotations and the finalizers too.
+        placements.restoreIfDropped(resource);
+        preparation.restoreFinalizers(resource, methods);
         installation.adopt(resource);
         if (sayNotManaged(resource, methods, now) || watched) {
             reporter.warn(resource.get(), installation.describeUnselected());

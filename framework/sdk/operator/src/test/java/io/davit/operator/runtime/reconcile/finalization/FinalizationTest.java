@@ -124,6 +124,65 @@ class FinalizationTest {
         assertThat(accounts.calls).containsExactly("open new", "open id-1");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # selected before | the metadata of the replacement
+        true              | labels: {tier: managed}, annotations: {davit.io/paused: "true"}
+        true              | ''
+        false             | ''
+        false             | labels: {tier: managed}
+        """)
+    void replacedResourceGetsItsFinalizerAndItsRecordBack(boolean selected, String metadata) {
+        install();
+        select(selected);
+        operator.reconcileOrRetry("a");
+        replace(metadata);
+
+        operator.reconcileOrRetry("a");
+
+        assertThat(site().getFinalizers()).containsExactly("sites/finalizer");
+        operator.start(accounts);
+        namespace.delete(Site.class, "a");
+        namespace.annotate("a", "davit.io/paused", null);
+        operator.reconcileOrRetry("a");
+        assertThat(accounts.calls).endsWith("close id-1 first []");
+    }
+
+    @Test
+    void pausedResourceGetsItsFinalizerBackAlthoughNothingIsStoredForIt() {
+        install();
+        operator.start(new Unnamed());
+        operator.settle("a");
+        replace("labels: {tier: managed}, annotations: {davit.io/paused: 'true'}");
+
+        operator.reconcile("a");
+
+        assertThat(site().getFinalizers()).containsExactly("sites.example.com/finalizer");
+    }
+
+    @Test
+    void resourceThatIsCreatedPausedGetsNoFinalizer() {
+        operator.start(accounts);
+        namespace.createSite("a", 1);
+        replace("labels: {tier: managed}, annotations: {davit.io/paused: 'true'}");
+
+        assertThat(problems()).singleElement().asString().startsWith("Paused");
+        assertThat(site().getFinalizers()).isEmpty();
+    }
+
+    @Test
+    void replacedResourceThatAnotherInstallationHasTakenOverGetsNothingBack() {
+        install();
+        select(false);
+        operator.postpone("a");
+        replace("labels: {tier: other}, annotations: {sites/managed-by-selector: tier=other}");
+
+        operator.finish("a");
+
+        assertThat(site().getFinalizers()).isEmpty();
+        assertThat(site().getMetadata().getAnnotations()).containsOnlyKeys("sites/managed-by-selector");
+    }
+
     @Test
     void resourceOutsideTheSelectorIsCleanedUpWhenItIsDeleted() {
         install();
@@ -256,6 +315,16 @@ class FinalizationTest {
         namespace.createSite("a", 1);
         select(true);
         operator.settle("a");
+    }
+
+    /** As {@code kubectl replace} does. */
+    private void replace(String metadata) {
+        Site site = object(Site.class, "a", "metadata: {" + metadata + "}");
+        site.getMetadata().setNamespace(namespace.name());
+        site.getMetadata().setUid(null);
+        site.getMetadata().setResourceVersion(site().getMetadata().getResourceVersion());
+        site.setSpec(site().getSpec());
+        namespace.client().resource(site).update();
     }
 
     private void select(boolean selected) {
