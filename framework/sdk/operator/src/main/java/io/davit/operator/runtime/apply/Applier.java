@@ -39,6 +39,7 @@ public final class Applier {
     private final ManifestWriter manifestWriter;
     private final Ownership ownership;
     private final DeletionLog deletions;
+    private final NameConflicts nameConflicts = new NameConflicts();
     private final Map<String, ApplyHistory> historyByObject = new ConcurrentHashMap<>();
 
     public Applier(ApiClient api, OwnershipMetadata ownershipMetadata, Ownership ownership, DeletionLog deletions) {
@@ -47,6 +48,10 @@ public final class Applier {
         this.api = api;
         this.ownershipMetadata = ownershipMetadata;
         this.manifestWriter = new ManifestWriter(api, ownershipMetadata);
+    }
+
+    public NameConflicts nameConflicts() {
+        return nameConflicts;
     }
 
     /** Compares a desired object with the cached one. */
@@ -311,8 +316,9 @@ public final class Applier {
         HasMetadata resource = desired.resource();
         ComponentSettings settings = desired.settings();
         if (!ownershipMetadata.canAdopt(live, resource, settings, desired.object())) {
-            throw new Waiting(
-                    "Exists",
+            throw nameConflicts.await(
+                    live,
+                    desired,
                     "%s already exists and does not belong to %s %s; %s"
                             .formatted(
                                     Kind.describe(live),

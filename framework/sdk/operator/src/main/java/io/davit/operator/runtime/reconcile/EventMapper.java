@@ -34,6 +34,9 @@ record EventMapper(OwnershipMetadata metadata, Applier applier, EventRecorder ev
         if (change.after() == null) {
             applier.forget(change.object());
         }
+        applier.nameConflicts()
+                .release(change.object())
+                .forEach(resource -> queue.enqueue(resource, Kind.describe(change.object()) + " " + change.verb()));
         metadata.findPrimaryKey(change.object())
                 .ifPresent(resource -> queue.enqueueForObject(
                         resource,

@@ -46,7 +46,9 @@ public record ChangeExecutor(Applier applier, Ownership ownership, DependentCach
                 execute(step, permit.allows(Permit.UPDATE) ? change : change.withoutUpdate(), reports::add)
                         .ifPresent(live::add);
             } catch (Waiting e) {
-                failure = failure == null ? Failure.of(arguments.resource(), step.name(), e) : failure;
+                Failure waiting = Failure.of(arguments.resource(), step.name(), e);
+                reports.add(Report.of(waiting.retry()));
+                failure = failure == null ? waiting : failure;
             } catch (RuntimeException e) {
                 Failure rejection = Failure.of(arguments.resource(), step.name(), e);
                 if (!(e instanceof KubernetesClientException rejected) || rejected.getCode() / 100 != 4) {

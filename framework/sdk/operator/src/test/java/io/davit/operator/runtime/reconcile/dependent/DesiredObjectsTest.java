@@ -12,6 +12,7 @@ import io.davit.operator.runtime.reconcile.Site;
 import io.davit.operator.runtime.reconcile.SteppedOperator;
 import io.davit.operator.runtime.reconcile.TestNamespace;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -21,6 +22,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What one reconciliation does with the objects that the methods return. */
 @Tag("slow")
@@ -141,6 +144,39 @@ class DesiredObjectsTest {
 
         assertThat(operator.writesOf(report)).containsExactly("created ConfigMap c");
         assertThat(operator.problemsOf(report)).singleElement().asString().contains("ConfigMap a");
+    }
+
+    @Test
+    void pollsAnObstacleThatNoInformerSees() {
+        namespace.create(ConfigMap.class, "page", "");
+        pages.keysByPage.put("page", "key");
+        operator.start(pages);
+
+        Requeue requeue = operator.reconcile("a").requeue();
+
+        assertThat(requeue.backoff()).isFalse();
+        assertThat(requeue.delay()).isEqualTo(Duration.ofSeconds(5));
+    }
+
+    /** The clock stands still, so only an event can end the wait. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void continuesWithoutPollingWhenAWatchedObstacleIsDeletedOrHandedOver(boolean deleted) {
+        namespace.create(ConfigMap.class, "page", "metadata: {labels: {sites/part: other}}");
+        pages.keysByPage.put("page", "key");
+        operator.start(pages);
+        assertThat(operator.reconcile("a").requeue().delay()).isNull();
+        operator.startQueue();
+        operator.awaitIdle();
+        assertThat(namespace.condition("a", "Ready")).startsWith("False Exists");
+
+        if (deleted) {
+            namespace.delete(ConfigMap.class, "page");
+        } else {
+            namespace.patch(ConfigMap.class, "page", "metadata: {labels: {sites/part: ''}}");
+        }
+
+        TestServer.await("it is ready", () -> namespace.condition("a", "Ready").startsWith("True"));
     }
 
     @Test
