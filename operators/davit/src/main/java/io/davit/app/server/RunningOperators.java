@@ -56,7 +56,8 @@ final class RunningOperators implements AutoCloseable {
     private static final String CUSTOM_RESOURCE_KEY_PREFIX = "/registry/davit.io/";
 
     /** The operators' identity. Backup and restore need access to everything. */
-    private static final Caller OPERATOR_USER = new Caller(OPERATOR_NAME, "", List.of("system:masters"), Map.of());
+    private static final Caller OPERATOR_USER =
+            new Caller(OPERATOR_NAME, "", List.of("system:masters", Caller.OWN_OPERATORS_GROUP), Map.of());
 
     /** The scratch directory for test restores of etcd snapshots. */
     private static final Path SCRATCH_DIRECTORY = Path.of(System.getProperty("java.io.tmpdir"));

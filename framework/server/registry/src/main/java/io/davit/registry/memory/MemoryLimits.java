@@ -8,6 +8,9 @@ import java.util.Set;
  *
  * <p>A write that needs more memory is rejected once a limit is reached. A quarter more is reserved for the writes that keep
  * things working: minor ones, and those of the namespaces that did not cause the shortage.
+ *
+ * <p>Tenants can use up that reserve, and a store may be above it from the start. The operators in the server's own process
+ * therefore have a higher total. It is finite, because tenants decide what those operators create.
  */
 public record MemoryLimits(long total, long namespace) {
 
@@ -21,6 +24,17 @@ public record MemoryLimits(long total, long namespace) {
 
     /** The bytes that objects take: all of them, and those of the namespace of a write. */
     record Usage(long total, long namespace) {}
+
+    /**
+     * What a write is entitled to.
+     *
+     * @param minor whether it is as small and as necessary as a status, a finalizer or a Lease
+     * @param own whether an operator in the server's own process makes it
+     */
+    public record Priority(boolean minor, boolean own) {
+
+        public static final Priority LOWEST = new Priority(false, false);
+    }
 
     enum Verdict {
         FITS,
@@ -43,18 +57,25 @@ public record MemoryLimits(long total, long namespace) {
         return total / 2;
     }
 
-    /**
-     * @param name the namespace of the write; empty for a cluster-scoped object
-     * @param minor whether the write is as small and as necessary as a status, a finalizer or a Lease
-     */
-    Verdict judge(String name, Usage usage, boolean minor) {
-        if (!name.isEmpty() && isReached(namespace, usage.namespace(), minor)) {
+    /** @param name the namespace of the write; empty for a cluster-scoped object */
+    Verdict judge(String name, Usage usage, Priority priority) {
+        if (priority.own() && priority.minor()) {
+            // Otherwise a resource would stay Ready while its operator cannot work.
+            return Verdict.FITS;
+        }
+        if (!name.isEmpty() && isReached(namespace, usage.namespace(), priority.minor() || priority.own())) {
             return Verdict.NAMESPACE_FULL;
         }
         boolean small = usage.namespace() < total / SMALL_NAMESPACE_DIVISOR;
-        return !SYSTEM_NAMESPACES.contains(name) && isReached(total, usage.total(), minor || small)
-                ? Verdict.TOTAL_FULL
-                : Verdict.FITS;
+        boolean full = priority.own()
+                ? isReached(ownTotal(), usage.total(), false)
+                : isReached(total, usage.total(), priority.minor() || small);
+        return full && !SYSTEM_NAMESPACES.contains(name) ? Verdict.TOTAL_FULL : Verdict.FITS;
+    }
+
+    /** Returns twice the total, and at least half of the heap. */
+    private long ownTotal() {
+        return total == 0 ? 0 : 2 * Math.max(total, defaultTotal());
     }
 
     private static boolean isReached(long limit, long used, boolean withReserve) {

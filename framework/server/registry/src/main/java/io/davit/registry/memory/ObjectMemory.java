@@ -4,6 +4,7 @@ import io.davit.model.GroupResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Details;
 import io.davit.model.error.Reason;
+import io.davit.registry.memory.MemoryLimits.Priority;
 import io.davit.registry.memory.MemoryLimits.Usage;
 import io.davit.registry.memory.MemoryLimits.Verdict;
 import java.util.HashMap;
@@ -36,26 +37,25 @@ public final class ObjectMemory {
 
     /** Returns whether a write of any kind fits. */
     public synchronized boolean hasRoomIn(String namespace) {
-        return limits.judge(namespace, usageWithPending(namespace), false) == Verdict.FITS;
+        return limits.judge(namespace, usageWithPending(namespace), Priority.LOWEST) == Verdict.FITS;
     }
 
     /**
      * Reserves memory for a write, until the caller runs the result.
      *
-     * @param minor whether the write may use the reserve above the limits
      * @throws ApiException {@code Forbidden} if a limit is reached, or {@code TooManyRequests} if writes in progress may reach it
      */
     public synchronized Runnable reserve(
-            GroupResource resource, String namespace, String name, long bytes, boolean minor) {
+            GroupResource resource, String namespace, String name, long bytes, Priority priority) {
         MemoryLimits current = limits;
         Usage usage = new Usage(cached.total, cached.of(namespace));
-        switch (current.judge(namespace, usage, minor)) {
+        switch (current.judge(namespace, usage, priority)) {
             case NAMESPACE_FULL ->
                 throw ApiException.forbidden(resource, name, current.describeNamespaceFull(namespace, usage));
             case TOTAL_FULL -> throw ApiException.forbidden(resource, name, current.describeTotalFull());
             case FITS -> {}
         }
-        if (current.judge(namespace, usageWithPending(namespace), minor) != Verdict.FITS) {
+        if (current.judge(namespace, usageWithPending(namespace), priority) != Verdict.FITS) {
             throw new ApiException(
                     Reason.TOO_MANY_REQUESTS,
                     "the writes in progress may reach the server's memory limit: try again",

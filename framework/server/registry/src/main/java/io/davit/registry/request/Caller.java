@@ -11,6 +11,9 @@ public record Caller(String name, String uid, List<String> groups, Map<String, L
     public static final Caller SYSTEM =
             new Caller("system:apiserver", "", List.of("system:masters", "system:authenticated"), Map.of());
 
+    /** The group of the operators that run in the server's own process, such as those of a standalone application. */
+    public static final String OWN_OPERATORS_GROUP = "system:serviceaccounts:davit-system";
+
     public Caller {
         groups = List.copyOf(groups);
         extra = Map.copyOf(extra);

@@ -2,7 +2,9 @@ package io.davit.registry.write;
 
 import io.davit.model.GroupResource;
 import io.davit.registry.memory.MemoryLimits;
+import io.davit.registry.memory.MemoryLimits.Priority;
 import io.davit.registry.memory.ObjectMemory;
+import io.davit.registry.request.Caller;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.StoredResource;
@@ -37,7 +39,7 @@ final class MemoryAdmission {
      *
      * @param current the object that the value replaces; null for a create
      */
-    <T> T admit(ResourceTarget target, @Nullable CachedObject current, byte[] value, Supplier<T> write) {
+    <T> T admit(ResourceTarget target, Caller caller, @Nullable CachedObject current, byte[] value, Supplier<T> write) {
         ObjectMemory memory = catalog.memory();
         if (memory.limits().equals(MemoryLimits.NONE)) {
             return write.get();
@@ -56,7 +58,9 @@ final class MemoryAdmission {
         }
         boolean minor = growth <= MAX_MINOR_BYTES
                 && (current != null || target.groupResource().equals(LEASES));
-        Runnable release = memory.reserve(target.groupResource(), namespace, target.name(), Math.max(0, growth), minor);
+        Priority priority = new Priority(minor, caller.groups().contains(Caller.OWN_OPERATORS_GROUP));
+        Runnable release =
+                memory.reserve(target.groupResource(), namespace, target.name(), Math.max(0, growth), priority);
         try {
             return write.get();
         } finally {

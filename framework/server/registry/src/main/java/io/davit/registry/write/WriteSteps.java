@@ -188,7 +188,7 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
         Supplier<Outcome> write = () -> write(named.key(), current == null ? 0 : current.revision(), storedBytes);
         return options.caller().equals(Caller.SYSTEM)
                 ? write.get()
-                : context.memoryAdmission().admit(named, current, storedBytes, write);
+                : context.memoryAdmission().admit(named, options.caller(), current, storedBytes, write);
     }
 
     /** Writes {@link #storedBytes}, unless this is a dry run or nothing has changed. */

@@ -8,7 +8,9 @@ import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.davit.registry.TestRegistry;
 import io.davit.registry.memory.MemoryLimits;
+import io.davit.registry.memory.MemoryLimits.Priority;
 import io.davit.registry.memory.ObjectMemory;
+import io.davit.registry.request.Caller;
 import io.davit.registry.request.ResourceTarget;
 import java.util.Base64;
 import java.util.List;
@@ -100,6 +102,37 @@ class MemoryAdmissionTest {
     }
 
     @Test
+    void theServersOwnOperatorsKeepWorkingWhateverTenantsHaveStored() {
+        fill("red");
+        fill("green");
+        memory.setLimits(new MemoryLimits(2 * MIB, MIB));
+        WriteOptions application = new WriteOptions(
+                false,
+                FieldValidation.IGNORE,
+                "test",
+                Caller.of("application", "system:masters", Caller.OWN_OPERATORS_GROUP),
+                any -> {});
+        String run = "{'metadata': {'name': 'run'}}";
+
+        assertRejected(() -> registry.create(map("blue", ""), run));
+        registry.create(map("blue", ""), run, application);
+
+        // In a full namespace, they can only report that.
+        assertRejected(() -> registry.create(map("red", ""), run, application));
+        String report = "{'metadata': {'annotations': {'ready': 'False'}}}";
+        assertRejected(() -> registry.patch(map("red", "m0"), report));
+        registry.patch(map("red", "m0"), report, Precondition.NONE, application);
+    }
+
+    @Test
+    void theServersOwnOperatorsCannotFillTheHeap() {
+        GroupResource maps = new GroupResource("", "configmaps");
+        memory.openAccount(any -> "red").add("large", Runtime.getRuntime().maxMemory() / 2);
+
+        assertRejected(() -> memory.reserve(maps, "blue", "next", 1, new Priority(false, true)));
+    }
+
+    @Test
     void countsTheCachesThatAreNotLoaded() {
         ResourceTarget secrets = registry.target("v1/secrets", "red", "");
         for (int i = 0; i < 3; i++) {
@@ -127,7 +160,8 @@ class MemoryAdmissionTest {
 
     @Test
     void writesInProgressDelayOthersInsteadOfExceedingTheLimit() {
-        Runnable release = memory.reserve(new GroupResource("", "configmaps"), "red", "large", 2 * MIB, false);
+        Runnable release =
+                memory.reserve(new GroupResource("", "configmaps"), "red", "large", 2 * MIB, Priority.LOWEST);
 
         assertThatThrownBy(() -> create("red", "next", ""))
                 .isInstanceOfSatisfying(
