@@ -45,11 +45,8 @@ record BackupHealth(
                 Objects.requireNonNullElse(backup.getStatus(), new Backup.Status(null, null, null, 0, 0));
         boolean valid = BackupSchedules.isValid(backup);
         LocationContents known = contents.orElseGet(() -> LocationContents.recordedIn(before));
-        // A run that could not be created is still due: its time is recorded only once the BackupRun exists.
-        Optional<ScheduleDecision> due = valid
-                ? BackupSchedules.evaluate(backup, runs, now)
-                        .filter(each -> each.start().isEmpty())
-                : Optional.empty();
+        Optional<ScheduleDecision> due =
+                valid ? BackupSchedules.evaluateForStatus(backup, runs, now) : Optional.empty();
         Optional<CronSchedule> schedule = BackupSchedules.activeSchedule(backup);
         Backup.Status status = new Backup.Status(
                 lastVerifiedTime(known.storage() == null ? LocationContents.recordedIn(before) : known, runs, now),

@@ -88,6 +88,13 @@ final class BackupSchedules {
                         now));
     }
 
+    /** Like {@link #evaluate}, without the run that has yet to be created. */
+    static Optional<ScheduleDecision> evaluateForStatus(Backup backup, List<BackupRun> runs, Now now) {
+        return evaluate(backup, runs, now)
+                .map(decision ->
+                        decision.beforeStart(parseSchedule(backup).orElseThrow(), earliestScheduleTime(backup, now)));
+    }
+
     /** Returns the time from which due runs are counted. A Backup whose schedule was just added has missed none. */
     private static Instant earliestScheduleTime(Backup backup, Now now) {
         Backup.Status status = backup.getStatus();

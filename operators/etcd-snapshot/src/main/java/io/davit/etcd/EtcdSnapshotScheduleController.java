@@ -288,9 +288,8 @@ public final class EtcdSnapshotScheduleController {
         EtcdSnapshotSchedule.Status before = schedule.getStatus();
         Optional<CronSchedule> valid = validCron(schedule);
         Optional<CronSchedule> active = valid.filter(_ -> !schedule.getSpec().suspend());
-        // A snapshot that could not be created is still due: its time counts as handled only once it exists.
-        Optional<ScheduleDecision> due = valid.map(_ -> evaluateSchedule(schedule, owned, now))
-                .filter(each -> each.start().isEmpty());
+        Optional<ScheduleDecision> due =
+                valid.map(cron -> evaluateSchedule(schedule, owned, now).beforeStart(cron, lastScheduleTime(schedule)));
         EtcdSnapshotSchedule.Status status = new EtcdSnapshotSchedule.Status(
                 lastVerifiedTime(before, contents, owned),
                 due.map(ScheduleDecision::lastScheduleTime)
@@ -368,16 +367,18 @@ public final class EtcdSnapshotScheduleController {
         return Instant.parse(schedule.getMetadata().getCreationTimestamp());
     }
 
+    private static Instant lastScheduleTime(EtcdSnapshotSchedule schedule) {
+        EtcdSnapshotSchedule.Status status = schedule.getStatus();
+        return status == null || status.lastScheduleTime() == null ? creationTime(schedule) : status.lastScheduleTime();
+    }
+
     /** Evaluates the schedule as for Backups, allowing one snapshot at a time. */
     private static ScheduleDecision evaluateSchedule(
             EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Now now) {
-        EtcdSnapshotSchedule.Status before = schedule.getStatus();
         return ScheduleDecision.evaluate(
                 new ScheduleDecision.SchedulePolicy(schedule.getSpec().suspend(), ConcurrencyPolicy.Forbid, null),
                 parseCron(schedule),
-                before == null || before.lastScheduleTime() == null
-                        ? creationTime(schedule)
-                        : before.lastScheduleTime(),
+                lastScheduleTime(schedule),
                 snapshots.stream()
                         .map(snapshot -> snapshot.getSpec().scheduledTime())
                         .filter(Objects::nonNull)

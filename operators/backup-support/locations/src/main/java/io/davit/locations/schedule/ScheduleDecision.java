@@ -70,6 +70,21 @@ public record ScheduleDecision(Optional<Instant> start, Instant lastScheduleTime
                 Math.max(0, schedule.count(since, lastScheduleTime, MAX_MISSED_COUNT) - created));
     }
 
+    /**
+     * Returns what a status may record. The run that should start now is still due, because it may not be created. The
+     * earlier ones are missed either way.
+     *
+     * @param previousScheduleTime as given to {@link #evaluate}
+     */
+    public ScheduleDecision beforeStart(CronSchedule schedule, Instant previousScheduleTime) {
+        return start.map(time -> new ScheduleDecision(
+                        Optional.empty(),
+                        schedule.latest(previousScheduleTime, time.minusSeconds(1))
+                                .orElse(previousScheduleTime),
+                        missedCount))
+                .orElse(this);
+    }
+
     private static boolean isPastDeadline(SchedulePolicy policy, Instant time, Now now) {
         return policy.startingDeadlineSeconds() != null
                 && now.reached(time.plusSeconds(policy.startingDeadlineSeconds() + 1));

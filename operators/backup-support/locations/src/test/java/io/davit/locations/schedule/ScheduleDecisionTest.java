@@ -100,7 +100,7 @@ class ScheduleDecisionTest {
         assertThat(busy.next()).contains(parseTime("10:01").plusSeconds(1));
     }
 
-    /** Each time is started or missed, once, also where the operator ends between the start and the note of it. */
+    /** Each time is started or missed once, even if a run cannot be created or the status cannot be written. */
     @Test
     void countsEachScheduledTimeOnce() {
         CronSchedule schedule = CronSchedule.parse("*/7 1-3 * * *", ZoneId.of("Europe/Berlin"));
@@ -122,10 +122,12 @@ class ScheduleDecisionTest {
                         Now.at(now));
                 scheduleDecision
                         .start()
+                        .filter(_ -> random.nextInt(3) != 0)
                         .ifPresent(time -> assertThat(started.add(time)).isTrue());
                 if (random.nextInt(4) != 0) {
-                    previousScheduleTime = scheduleDecision.lastScheduleTime();
-                    missed += scheduleDecision.missedCount();
+                    ScheduleDecision recorded = scheduleDecision.beforeStart(schedule, previousScheduleTime);
+                    previousScheduleTime = recorded.lastScheduleTime();
+                    missed += recorded.missedCount();
                 }
             }
             ScheduleDecision last = ScheduleDecision.evaluate(
