@@ -228,13 +228,28 @@ class BackupOperatorTest {
                     """));
             BackupLocation second = bucket.apply("second");
             assertThat(cluster.awaitReason(second, "KeyRequired").getMessage())
-                    .endsWith("kubectl annotate secret davit-backup-key -n %s davit.io/unsaved-key-"
-                            .formatted(cluster.namespace()));
+                    .endsWith(
+                            "kubectl annotate secret davit-backup-key -n %s davit.io/unsaved-key- davit.io/key-saved=true"
+                                    .formatted(cluster.namespace()));
 
+            // Not every release has marked the keys that it generated.
             client.resource(cluster.get(Secret.class, "davit-backup-key"))
                     .patch(
                             PatchContext.of(PatchType.JSON_MERGE),
                             "{\"metadata\": {\"annotations\": {\"davit.io/unsaved-key\": null}}}");
+            BackupLocation third = bucket.apply("third");
+            cluster.awaitReason(third, "KeyRequired");
+            client.resource(third)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            "{\"spec\": {\"encryption\": {\"secretRef\": {\"name\": \"davit-backup-key\"}}}}");
+            cluster.awaitIdle();
+            cluster.awaitReason(cluster.get(BackupLocation.class, "third"), "KeyRequired");
+
+            client.resource(cluster.get(Secret.class, "davit-backup-key"))
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            "{\"metadata\": {\"annotations\": {\"davit.io/key-saved\": \"true\"}}}");
             cluster.awaitIdle();
             cluster.advance(Duration.ofMinutes(1));
             cluster.awaitReady(first);

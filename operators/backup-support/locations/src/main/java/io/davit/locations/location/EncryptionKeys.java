@@ -23,7 +23,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,8 +40,11 @@ final class EncryptionKeys {
     /** The Secret with the key for a namespace's locations that specify none. */
     static final String DEFAULT_SECRET_NAME = "davit-backup-key";
 
-    /** Marks a key of which there may be no copy outside the cluster. */
+    /** Marks a generated key. Earlier releases accept such a key once this is removed. */
     private static final String UNSAVED_ANNOTATION = "davit.io/unsaved-key";
+
+    /** Whether the user has a copy of the key outside the cluster. */
+    private static final String SAVED_ANNOTATION = "davit.io/key-saved";
 
     private static final Duration KEY_POLL_INTERVAL = Duration.ofSeconds(15);
     private static final Logger LOG = LoggerFactory.getLogger(EncryptionKeys.class);
@@ -142,10 +147,7 @@ final class EncryptionKeys {
     /** Keeps a new remote repository from being encrypted with a key that would be lost with the cluster. */
     void requireSavedDefaultKeyIfNew(String namespace, BlobStore blobStore) {
         Optional<Secret> secret = api.get(Secret.class, namespace, DEFAULT_SECRET_NAME);
-        boolean saved = secret.filter(
-                        each -> !each.getMetadata().getAnnotations().containsKey(UNSAVED_ANNOTATION))
-                .isPresent();
-        if (saved || Repository.existsIn(blobStore)) {
+        if (secret.filter(EncryptionKeys::isSaved).isPresent() || Repository.existsIn(blobStore)) {
             return;
         }
         String message = secret.isEmpty()
@@ -153,11 +155,26 @@ final class EncryptionKeys {
                                 + " your passwords: test -e backup.key || (umask 077; head -c 32 /dev/urandom > backup.key);"
                                 + " kubectl create secret generic %s -n %s --from-file=key=backup.key")
                         .formatted(DEFAULT_SECRET_NAME, namespace)
-                : ("The key in Secret %2$s/%1$s was generated in this cluster, and would be lost with it. Save it with"
+                : ("The key in Secret %2$s/%1$s may have been generated in this cluster, and would be lost with it. Save it with"
                                 + " your passwords: kubectl get secret %1$s -n %2$s -o jsonpath='{.data.key}'. Then"
-                                + " confirm that: kubectl annotate secret %1$s -n %2$s %3$s-")
-                        .formatted(DEFAULT_SECRET_NAME, namespace, UNSAVED_ANNOTATION);
+                                + " confirm that: kubectl annotate secret %1$s -n %2$s %3$s- %4$s=true")
+                        .formatted(DEFAULT_SECRET_NAME, namespace, UNSAVED_ANNOTATION, SAVED_ANNOTATION);
         throw new Waiting("KeyRequired", message).retryAfter(KEY_POLL_INTERVAL);
+    }
+
+    /** Not every generated key has a mark, but each is immutable, unlike a Secret from {@code kubectl create secret}. */
+    private static boolean isSaved(Secret secret) {
+        Map<String, String> annotations = secret.getMetadata().getAnnotations();
+        boolean mayBeGenerated = annotations.containsKey(UNSAVED_ANNOTATION)
+                || (Boolean.TRUE.equals(secret.getImmutable())
+                        && secret.getData().keySet().equals(Set.of(ENCRYPTION_KEY_DATA_KEY)));
+        return !mayBeGenerated || "true".equals(annotations.get(SAVED_ANNOTATION));
+    }
+
+    /** Returns whether the location names no key, or the Secret that the operator may generate. */
+    static boolean usesDefaultKey(BackupLocation location) {
+        BackupLocation.Encryption encryption = location.getSpec().encryption();
+        return encryption == null || new LocalObjectReference(DEFAULT_SECRET_NAME).equals(encryption.secretRef());
     }
 
     private Secret generateKeySecret(String namespace, @Nullable HasMetadata eventTarget) {

@@ -146,12 +146,14 @@ public final class LocationResolver {
     }
 
     private Repository open(BackupLocation location, BlobStore blobStore) {
+        String namespace = location.getMetadata().getNamespace();
         if (location.getSpec().encryption() == null) {
-            String namespace = location.getMetadata().getNamespace();
             encryptionKeys.requireDefaultKeyIfInUse(namespace, blobStore);
-            if (location.getSpec().directory() == null && !isReadOnly(location)) {
-                encryptionKeys.requireSavedDefaultKeyIfNew(namespace, blobStore);
-            }
+        }
+        if (EncryptionKeys.usesDefaultKey(location)
+                && location.getSpec().directory() == null
+                && !isReadOnly(location)) {
+            encryptionKeys.requireSavedDefaultKeyIfNew(namespace, blobStore);
         }
         try {
             return open(location, blobStore, encryptionKeys.loadKey(location));
