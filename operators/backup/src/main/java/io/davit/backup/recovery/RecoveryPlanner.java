@@ -56,7 +56,7 @@ final class RecoveryPlanner {
         Restore.Spec spec = scope.toSpec().build();
         Map<DataPath, State> data = new LinkedHashMap<>();
         Map<DataPath, List<HasMetadata>> writers = new LinkedHashMap<>();
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(scope.overlapWarnings());
         for (DataPath path : RunContents.requestedData(run, spec)) {
             List<HasMetadata> users = users(path);
             Optional<Database> database = databases.find(path);

@@ -9,9 +9,11 @@ import io.davit.backup.migration.Migration;
 import io.davit.backup.restore.Advice;
 import io.davit.backup.restore.Database;
 import io.davit.backup.restore.Databases;
+import io.davit.backup.restore.DumpOverlaps;
 import io.davit.backup.restore.RestoreSpecBuilder;
 import io.davit.backup.restore.RunContents;
 import io.davit.backup.restore.RunNames;
+import io.davit.crds.backup.Restore;
 import io.davit.locations.BackupException;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.RunId;
@@ -35,6 +37,7 @@ public final class RecoveryScope {
     private final RecoveryRequest request;
     private final Databases databases;
     private final RunNames names;
+    private final Map<DataPath, String> overlaps;
     private final Map<ObjectPath, List<WorkloadTree.Member>> families;
 
     /**
@@ -55,6 +58,9 @@ public final class RecoveryScope {
         this.databases = databases;
         this.names = names;
         this.families = families;
+        Restore.Spec spec = requestedSpec().build();
+        this.overlaps = DumpOverlaps.resolve(
+                databases.all(), RunContents.requestedData(run, spec), spec, Advice.RECOVER_COMMAND);
     }
 
     /** @throws BackupException if a name in the request matches nothing */
@@ -147,6 +153,16 @@ public final class RecoveryScope {
 
     /** Returns a new spec for a Restore of this scope. */
     public RestoreSpecBuilder toSpec() {
+        // A later Restore excludes the dumps that are back, and so would ask for their files.
+        return requestedSpec().exclude(overlaps.keySet());
+    }
+
+    /** Returns a warning for each volume whose files are left out in favor of a dump. */
+    Collection<String> overlapWarnings() {
+        return overlaps.values();
+    }
+
+    private RestoreSpecBuilder requestedSpec() {
         return request.toSpec(run.run().id()).exclude(leftOutWorkloads()).exclude(leftOutOfRehearsal());
     }
 

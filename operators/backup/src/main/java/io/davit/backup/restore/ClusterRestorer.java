@@ -126,13 +126,22 @@ public final class ClusterRestorer {
         List<DataPath> deferred = restoreFilter.deferredData();
         Map<DataPath, String> missingVolumes = MissingVolumes.of(run, restoreFilter, objects, planWarnings::add);
         deferred.forEach(missingVolumes::remove);
-        List<DataPath> paths = data.keySet().stream()
+        List<DataPath> requested = data.keySet().stream()
                 .sorted()
                 .flatMap(entry -> DataPath.parseDescriptorPath(entry).stream())
                 .filter(path -> restoreFilter.includes(path, objects)
                         && !missingVolumes.containsKey(path)
                         && !deferred.contains(path))
                 .toList();
+        Map<DataPath, String> overlaps = DumpOverlaps.resolve(
+                databases.all(),
+                Stream.concat(requested.stream(), deferred.stream().filter(path -> !path.isVolume()))
+                        .toList(),
+                restore.getSpec(),
+                advice);
+        planWarnings.addAll(overlaps.values());
+        List<DataPath> paths =
+                requested.stream().filter(path -> !overlaps.containsKey(path)).toList();
         RestoreStages stages = new RestoreStages(
                 planned,
                 databases,

@@ -47,6 +47,11 @@ public record Database(
         return claimNames(command).stream().map(this::volume).toList();
     }
 
+    /** Returns whether only the user knows which of the {@link #coveredVolumes} hold the database. */
+    boolean hasAmbiguousVolumes() {
+        return claimNames(command).isEmpty() && coveredVolumes().size() > 1;
+    }
+
     /** Returns whether a live PVC is bound to the PV that it had in the backup. */
     public boolean isOnOriginalPv(PersistentVolumeClaim pvc) {
         String pv = pvc.getSpec().getVolumeName();

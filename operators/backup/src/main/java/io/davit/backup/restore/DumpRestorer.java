@@ -6,7 +6,6 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.migration.Migration;
 import io.davit.crds.backup.Backup.Command;
 import io.davit.crds.backup.Restore;
-import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.locations.AccessChecker;
 import io.davit.locations.command.AcknowledgedCommand;
 import io.davit.locations.command.ExecPods;
@@ -112,8 +111,7 @@ final class DumpRestorer {
         if (!database.isRestorable()) {
             return new Result.Skipped("its Backup has no restore command");
         }
-        ConflictPolicy policy = filter.dataConflictPolicy(dump);
-        boolean overwrite = policy == ConflictPolicy.Update || policy == ConflictPolicy.Recreate;
+        boolean overwrite = filter.overwrites(dump);
         Optional<DumpMarks.Mark> mark = dumpMarks.find(filter.targetPath(dump));
         Optional<DumpMarks.State> ownState = mark.filter(dumpMarks::isOwn).map(DumpMarks.Mark::state);
         if (ownState.equals(Optional.of(DumpMarks.State.Done))) {
@@ -157,6 +155,7 @@ final class DumpRestorer {
         }
         Optional<String> existing = overwrite ? Optional.empty() : findExistingData(database, pod.orElseThrow());
         if (existing.isEmpty()) {
+            requireNoRestoredFiles(database, pod.orElseThrow());
             return send(database, ExecPods.resolveContainer(pod.orElseThrow(), command.container()), content);
         }
         if (leftByOther) {
@@ -183,6 +182,24 @@ final class DumpRestorer {
         return new IOException(
                 "a restore has left its database without the dump, and it may have accepted writes since: to erase those, %s; to go on without the dump, use %s"
                         .formatted(advice.toOverwrite(dump), advice.toExclude(dump)));
+    }
+
+    /** Finds what {@link DumpOverlaps} cannot: files that an earlier restore has written, or whose pod the run lacks. */
+    private void requireNoRestoredFiles(Database database, Pod pod) throws IOException {
+        List<String> named = Database.claimNames(database.command());
+        List<PersistentVolumeClaim> pvcs = ExecPods.pvcNames(pod)
+                .filter(name -> named.isEmpty() || named.contains(name))
+                .flatMap(name ->
+                        api.get(PersistentVolumeClaim.class, pod.getMetadata().getNamespace(), name).stream())
+                .toList();
+        DataPath dump = database.dump();
+        if (!pvcs.isEmpty()
+                && pvcs.stream().allMatch(marks::hasDataOfRun)
+                && !filter.objects().contains(dump.toString())) {
+            throw new IOException(
+                    "the volumes of its pod have the files of this run, which may already contain its data: to keep those, use %s; to load the dump on top of them, name it in %s"
+                            .formatted(advice.toExclude(dump), advice.nameOf(Advice.Setting.OBJECTS)));
+        }
     }
 
     /** Returns why the database may have data of its own. A new pod may run on an old volume. */

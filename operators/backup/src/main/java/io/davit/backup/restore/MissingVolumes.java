@@ -53,9 +53,11 @@ public final class MissingVolumes {
                 .filter(dump -> {
                     Backup.Command command = dump.getValue();
                     LabelSelector selector = command.podSelector();
+                    List<String> named = Database.claimNames(command);
                     return dump.getKey().namespace().equals(volume.namespace())
                             && command.restore() != null
                             && !command.restore().isEmpty()
+                            && (named.isEmpty() || named.contains(volume.name()))
                             && selector != null
                             && RunContents.objects(run, Pod.class, volume.namespace())
                                     .anyMatch(pod -> LabelSelectors.matches(

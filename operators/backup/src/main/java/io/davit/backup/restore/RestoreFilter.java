@@ -119,6 +119,12 @@ record RestoreFilter(
                 .anyMatch(policy -> policy == ConflictPolicy.Update || policy == ConflictPolicy.Recreate);
     }
 
+    /** Returns whether the policy allows the loss of what a volume or database holds. */
+    boolean overwrites(DataPath data) {
+        ConflictPolicy policy = dataConflictPolicy(data);
+        return policy == ConflictPolicy.Recreate || (policy == ConflictPolicy.Update && !data.isVolume());
+    }
+
     /** Returns the data that a later Restore brings back. */
     List<DataPath> deferredData() {
         return Stream.ofNullable(stages.deferredData())

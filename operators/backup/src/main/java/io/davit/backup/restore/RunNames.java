@@ -47,12 +47,14 @@ public final class RunNames {
         try (var entries = run.entries()) {
             entries.forEach(entry -> ObjectPath.parse(entry.path()).ifPresent(names::add));
         }
-        // Excluding such a volume would not keep the dump from overwriting it.
+        List<DataPath> stored = DataPath.listAll(run);
+        // Excluding such a volume would not keep the dump from overwriting it. It only resolves an overlap.
         databases.all().stream()
                 .filter(Database::isRestorable)
+                .filter(database -> database.coveredVolumes().stream().noneMatch(stored::contains))
                 .flatMap(database -> database.coveredVolumes().stream())
                 .forEach(volume -> names.data.remove(volume.toString()));
-        DataPath.listAll(run).forEach(names::add);
+        stored.forEach(names::add);
         VolumeCoverage.missingVolumes(run.run()).keySet().forEach(names::add);
         return names;
     }

@@ -46,6 +46,11 @@ public final class VolumeMarks {
         return get(pvc, AWAITS_FILES_ANNOTATION) != null && get(pvc, UNINSPECTED_ANNOTATION) == null;
     }
 
+    /** Returns whether any restore has written this run's data to the PVC. */
+    boolean hasDataOfRun(PersistentVolumeClaim pvc) {
+        return isRestoredFrom(pvc, run);
+    }
+
     boolean isDone(PersistentVolumeClaim pvc) {
         return !awaits(pvc, run) && restoreUid.equals(get(pvc, RESTORED_BY_ANNOTATION));
     }
