@@ -102,9 +102,9 @@ public final class BackupController {
 
     /** Applies retention. It is also applied after each run; this covers policy changes and days without runs. */
     @External(keep = true, every = "1h")
-    RunOwnership.ForeignRunsNotice retention(Backup backup, Progress<RunOwnership.ForeignRunsNotice> progress) {
+    void retention(Backup backup, Progress<Void> background) {
         try {
-            return retentionTask.applyRetention(backup);
+            retentionTask.applyRetention(backup);
         } catch (RuntimeException e) {
             throw FailureCause.of(e).toRequeueException(backup);
         }
@@ -120,8 +120,8 @@ public final class BackupController {
     }
 
     @Reported
-    Optional<Condition> foreignRuns(Backup backup, Optional<RunOwnership.ForeignRunsNotice> retention) {
-        return retention.flatMap(RunOwnership.ForeignRunsNotice::toCondition);
+    Optional<Condition> foreignRuns(Backup backup, Optional<LocationContents> contents) {
+        return contents.map(LocationContents::foreignRuns).flatMap(RunOwnership.ForeignRunsNotice::toCondition);
     }
 
     @Reported

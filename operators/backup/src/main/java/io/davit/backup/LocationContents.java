@@ -6,6 +6,7 @@ import io.davit.backup.content.VolumeCoverage;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.StorageStatus;
 import io.davit.locations.health.LossDetector;
+import io.davit.locations.retention.RunOwnership.ForeignRunsNotice;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
@@ -31,9 +32,11 @@ record LocationContents(
         Instant time,
         @Nullable StorageStatus storage,
         @Nullable Instant lastVerifiedTime,
-        List<Backup.VolumeStatus> volumes) {
+        List<Backup.VolumeStatus> volumes,
+        ForeignRunsNotice foreignRuns) {
 
-    static final LocationContents UNKNOWN = new LocationContents(Instant.EPOCH, null, null, List.of());
+    static final LocationContents UNKNOWN =
+            new LocationContents(Instant.EPOCH, null, null, List.of(), ForeignRunsNotice.NONE);
 
     static LocationContents read(Backup backup, Repository repository, InstantSource clock) {
         Instant now = clock.instant();
@@ -50,7 +53,12 @@ record LocationContents(
                         reading.ownRuns().stream()
                                 .filter(run -> run.verification().isPresent())
                                 .toList(),
-                        now));
+                        now),
+                ForeignRunsNotice.NONE);
+    }
+
+    LocationContents withForeignRuns(ForeignRunsNotice notice) {
+        return new LocationContents(time, storage, lastVerifiedTime, volumes, notice);
     }
 
     /** Returns the contents that a status records, which stand until the location has been read again. */
@@ -59,7 +67,8 @@ record LocationContents(
                 Instant.EPOCH,
                 status.storage(),
                 status.lastVerifiedTime(),
-                Objects.requireNonNullElse(status.volumes(), List.of()));
+                Objects.requireNonNullElse(status.volumes(), List.of()),
+                ForeignRunsNotice.NONE);
     }
 
     private static List<Backup.VolumeStatus> describeVolumes(List<Run> runs, Instant now) {

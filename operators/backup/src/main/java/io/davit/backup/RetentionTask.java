@@ -9,6 +9,7 @@ import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
 import io.davit.locations.KeyedLock;
+import io.davit.locations.location.KnownRuns;
 import io.davit.locations.location.LocationResolver;
 import io.davit.locations.retention.RetentionPolicy;
 import io.davit.locations.retention.RunOwnership;
@@ -68,7 +69,7 @@ final class RetentionTask {
     }
 
     /** Opens the Backup's location and applies retention. */
-    RunOwnership.ForeignRunsNotice applyRetention(Backup backup) {
+    void applyRetention(Backup backup) {
         if (backup.getSpec().drill() != null) {
             Drills.expired(
                             backup,
@@ -79,10 +80,10 @@ final class RetentionTask {
         if (gitLocations.usesGit(backup)) {
             UnstoredRunCleaner.selectForDeletion(listBackupRuns(backup), clock.instant())
                     .forEach(api::delete);
-            return RunOwnership.ForeignRunsNotice.NONE;
+            return;
         }
         try (Repository repository = locationResolver.open(backup)) {
-            return applyRetention(backup, repository);
+            applyRetention(backup, repository);
         }
     }
 
@@ -92,9 +93,34 @@ final class RetentionTask {
             return LocationContents.UNKNOWN;
         }
         try (Repository repository = locationResolver.open(backup)) {
-            return seriesLock.callWithLock(
-                    Cache.metaNamespaceKeyFunc(backup), () -> LocationContents.read(backup, repository, clock));
+            String series = Cache.metaNamespaceKeyFunc(backup);
+            return seriesLock.callWithLock(series, () -> {
+                LocationContents contents = LocationContents.read(backup, repository, clock);
+                // After the reading, because no run that it has counted is checked again.
+                RunOwnership ownership = readOwnership(backup, repository, repository.runs(series));
+                return repository.isReadOnly() ? contents : contents.withForeignRuns(ownership.foreignRunsNotice());
+            });
         }
+    }
+
+    /** Gives the cluster a new ID if another one has written one of these runs under its current ID. */
+    void detectSecondWriter(Backup backup, Repository repository, List<Run> stored) {
+        readOwnership(backup, repository, stored);
+    }
+
+    private RunOwnership readOwnership(Backup backup, Repository repository, List<Run> stored) {
+        Set<String> objects = listBackupRuns(backup).stream()
+                .map(run -> run.getMetadata().getUid())
+                .collect(Collectors.toSet());
+        return RunOwnership.read(
+                locationResolver.clusterIdentity(),
+                stored,
+                KnownRuns.of(
+                        RunMetadata::objectUid,
+                        objects,
+                        backup.getStatus() == null ? null : backup.getStatus().storage(),
+                        repository),
+                backup.getSpec().takeover());
     }
 
     /** Reads the share of the Backup's volume data that is due. Runs that need a corrupt file are no longer verified. */
@@ -130,37 +156,30 @@ final class RetentionTask {
      * Applies retention. A BackupRun is deleted before its backup; after an interruption, the next pass deletes the
      * backup.
      */
-    RunOwnership.ForeignRunsNotice applyRetention(Backup backup, Repository repository) {
+    void applyRetention(Backup backup, Repository repository) {
         Instant now = clock.instant();
         String namespace = backup.getMetadata().getNamespace();
         List<BackupRun> runs = listBackupRuns(backup);
         if (repository.isReadOnly()) {
             UnstoredRunCleaner.selectForDeletion(runs, now).forEach(api::delete);
-            return RunOwnership.ForeignRunsNotice.NONE;
+            return;
         }
         String series = namespace + "/" + backup.getMetadata().getName();
-        RunOwnership.ForeignRunsNotice notice;
         try {
-            notice = seriesLock.callWithLock(series, () -> deleteExpired(backup, series, runs, repository, now));
+            seriesLock.runWithLock(series, () -> deleteExpired(backup, series, runs, repository, now));
         } finally {
             storedRunSynchronizer.refresh(namespace, backup.getSpec().locationRef(), repository, series);
         }
         UnstoredRunCleaner.selectForDeletion(runs, now).forEach(api::delete);
         garbageCollector.collect(namespace, backup.getSpec().locationRef(), repository);
         cleanUpSnapshots(series, runs, repository, now);
-        return notice;
     }
 
-    private RunOwnership.ForeignRunsNotice deleteExpired(
-            Backup backup, String series, List<BackupRun> runs, Repository repository, Instant now) {
+    private void deleteExpired(Backup backup, String series, List<BackupRun> runs, Repository repository, Instant now) {
         repository.assessDamage(series);
         List<Run> stored = repository.runs(series);
         runs.stream().filter(RunStatus::isFinished).forEach(run -> requestStatusRefresh(run, stored));
-        RunOwnership ownership = RunOwnership.of(
-                stored,
-                repository.clusterId(stored).orElseThrow(),
-                backup.getSpec().takeover(),
-                storedRun -> runs.stream().anyMatch(run -> RunMetadata.belongsTo(storedRun, run)));
+        RunOwnership ownership = readOwnership(backup, repository, stored);
         RetentionPolicy policy = RetentionPolicy.of(backup.getSpec(), BackupSchedules.parseTimeZone(backup));
         for (Run storedRun : new RunDeleter(api)
                 .withoutRunsInUse(VolumeCoverage.expiredRuns(policy, ownership.ownedRuns(), repository, now))) {
@@ -173,7 +192,6 @@ final class RetentionTask {
             repository.delete(storedRun.id());
             LOG.info("Deleted expired run {} of Backup {}", storedRun.id(), series);
         }
-        return ownership.foreignRunsNotice();
     }
 
     /** Has a BackupRun reload its status if its run is gone, or a later verification has had another result. */

@@ -1,6 +1,7 @@
 package io.davit.backup;
 
 import io.davit.backup.capture.CaptureResult;
+import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
 import io.davit.repository.run.Run;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,7 +17,22 @@ final class RunMetadata {
     private static final String REVISION_FIELD = "revision";
     private static final String REVISION_SKEW_FIELD = "skew";
 
+    private static final String CHECKED_SPEC_FIELD = "checkedSpec";
+
     private RunMetadata() {}
+
+    /** Records that the author of this spec may read its volumes, so that a later change of the policy casts no doubt on it. */
+    static void addCheckedSpec(ObjectNode metadata, Backup backup) {
+        metadata.put(CHECKED_SPEC_FIELD, specId(backup));
+    }
+
+    static boolean recordsCheckedSpec(Run run, Backup backup) {
+        return run.metadata().path(CHECKED_SPEC_FIELD).asString("").equals(specId(backup));
+    }
+
+    private static String specId(Backup backup) {
+        return backup.getMetadata().getUid() + "/" + backup.getMetadata().getGeneration();
+    }
 
     static ObjectNode build(CaptureResult captureResult, BackupRun run) {
         ObjectNode metadata = captureResult.metadata().deepCopy();
@@ -29,12 +45,12 @@ final class RunMetadata {
     }
 
     static boolean belongsTo(Run storedRun, BackupRun run) {
-        return storedRun
-                .metadata()
-                .path(RUN_FIELD)
-                .path(UID_FIELD)
-                .asString("")
-                .equals(run.getMetadata().getUid());
+        return objectUid(storedRun).equals(run.getMetadata().getUid());
+    }
+
+    /** Returns the UID of the run's BackupRun; empty if it had none. */
+    static String objectUid(Run run) {
+        return run.metadata().path(RUN_FIELD).path(UID_FIELD).asString("");
     }
 
     static long objectCount(Run run) {

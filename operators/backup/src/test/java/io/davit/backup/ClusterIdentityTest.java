@@ -2,7 +2,9 @@ package io.davit.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.crds.backup.BackupRun;
 import io.davit.locations.location.ClusterIdentity;
+import io.davit.locations.location.KnownRuns;
 import io.davit.model.json.Json;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.Origin;
@@ -19,6 +21,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,6 +127,40 @@ class ClusterIdentityTest {
                             .identify(runsWrittenBy(uid, ahead))
                             .cluster())
                     .isEqualTo(clone);
+        }
+    }
+
+    @Test
+    void givesUpAnIdThatItsCloneHasGivenUp() {
+        try (TestServer server = new TestServer()) {
+            ClusterIdentity identity = new ClusterIdentity(ClusterClient.of(server.adminClient()), "default");
+            String id = identity.identify(List.of()).cluster();
+            List<Run> runs = runsWrittenBy(id + ".0123abcd", 1);
+            assertThat(identity.identify(runs).cluster()).isEqualTo(id);
+
+            runs.getFirst().metadata().put("abandonedClusterUid", id);
+            String next = identity.identify(runs).cluster();
+
+            assertThat(next).startsWith(id + ".");
+            assertThat(identity.identify(runs).cluster()).isEqualTo(next);
+        }
+    }
+
+    @Test
+    void recognizesItsOwnRunAfterARestartWithoutItsObject() {
+        try (TestServer server = new TestServer()) {
+            ClusterClient api = ClusterClient.of(server.adminClient());
+            BackupRun object = new BackupRun();
+            object.getMetadata().setUid("deleted-at-once");
+            new ClusterIdentity(api, "default").recordStart(object, Instant.EPOCH);
+            ClusterIdentity restarted = new ClusterIdentity(api, "default");
+            String id = restarted.identify(List.of()).cluster();
+            Function<String, String> idAfterRunOf = uid -> restarted
+                    .identify(runsWrittenBy(id, 0), new KnownRuns(_ -> uid, Set.of(), Optional.of(Instant.MIN)))
+                    .cluster();
+
+            assertThat(idAfterRunOf.apply("deleted-at-once")).isEqualTo(id);
+            assertThat(idAfterRunOf.apply("of-the-clone")).startsWith(id + ".");
         }
     }
 }

@@ -12,6 +12,7 @@ import io.davit.etcd.repository.StoreChange;
 import io.davit.etcd.repository.Takeovers;
 import io.davit.locations.KeyedLock;
 import io.davit.locations.health.LossDetector;
+import io.davit.locations.location.KnownRuns;
 import io.davit.locations.location.LocationResolver;
 import io.davit.locations.retention.RetentionPolicy;
 import io.davit.locations.retention.RunOwnership;
@@ -95,10 +96,7 @@ final class SnapshotRetention {
                                 .objectUid()
                                 .equals(snapshot.getMetadata().getUid()))
                         .forEach(api::delete);
-                seriesLock.callWithLock(series, () -> {
-                    EtcdSnapshotRepository.delete(repository, run);
-                    return run;
-                });
+                seriesLock.runWithLock(series, () -> EtcdSnapshotRepository.delete(repository, run));
                 LOG.info("Deleted expired snapshot {}", run.id());
             }
             if (!expired.isEmpty()) {
@@ -109,16 +107,22 @@ final class SnapshotRetention {
     }
 
     private RunOwnership readOwnership(EtcdSnapshotSchedule schedule, Repository repository, String series) {
+        List<Run> stored = repository.runs(series);
         Set<String> objects = api.list(
                         EtcdSnapshot.class, schedule.getMetadata().getNamespace())
                 .map(snapshot -> snapshot.getMetadata().getUid())
                 .collect(Collectors.toSet());
-        List<Run> stored = repository.runs(series);
-        return RunOwnership.of(
+        return RunOwnership.read(
+                locationResolver.clusterIdentity(),
                 stored,
-                repository.clusterId(stored).orElseThrow(),
-                schedule.getSpec().takeover(),
-                run -> objects.contains(SnapshotMetadata.of(run).objectUid()));
+                KnownRuns.of(
+                        run -> SnapshotMetadata.of(run).objectUid(),
+                        objects,
+                        schedule.getStatus() == null
+                                ? null
+                                : schedule.getStatus().storage(),
+                        repository),
+                schedule.getSpec().takeover());
     }
 
     /**
@@ -143,6 +147,8 @@ final class SnapshotRetention {
                     SnapshotSeries.ofSchedule(namespace, schedule.getMetadata().getName());
             LossDetector.Reading reading =
                     seriesLock.callWithLock(series, () -> LossDetector.Reading.of(repository, series));
+            // After the reading, because no snapshot that it has counted is checked again.
+            RunOwnership ownership = readOwnership(schedule, repository, series);
             return new Contents(
                     now,
                     LossDetector.next(
@@ -157,9 +163,7 @@ final class SnapshotRetention {
                             .findFirst()
                             .map(StoreChange::warning)
                             .orElse(null),
-                    repository.isReadOnly()
-                            ? RunOwnership.ForeignRunsNotice.NONE
-                            : readOwnership(schedule, repository, series).foreignRunsNotice());
+                    repository.isReadOnly() ? RunOwnership.ForeignRunsNotice.NONE : ownership.foreignRunsNotice());
         }
     }
 

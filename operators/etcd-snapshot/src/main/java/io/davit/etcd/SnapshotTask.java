@@ -295,6 +295,7 @@ final class SnapshotTask {
         if (found.isPresent()) {
             return found.get();
         }
+        locationResolver.clusterIdentity().recordStart(snapshot, clock.instant());
         try {
             return take(snapshot, id, repository, snapshotRepository, progress);
         } catch (RepositoryException e) {

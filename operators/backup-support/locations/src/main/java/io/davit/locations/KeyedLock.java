@@ -35,4 +35,11 @@ public final class KeyedLock {
         lockedKeys.remove(key);
         notifyAll();
     }
+
+    public void runWithLock(String key, Runnable action) {
+        callWithLock(key, () -> {
+            action.run();
+            return key;
+        });
+    }
 }

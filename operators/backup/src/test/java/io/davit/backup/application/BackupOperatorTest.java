@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.await.Await;
+import io.davit.backup.RunFixtures;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.BackupRun;
@@ -13,11 +14,17 @@ import io.davit.model.json.Json;
 import io.davit.operator.client.StandardStatus;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.repository.Repository;
 import io.davit.repository.blobstore.FakeGcsServer;
+import io.davit.repository.blobstore.FileBlobStore;
 import io.davit.repository.blobstore.LocalHttpsServer;
+import io.davit.repository.crypto.KeyEncryptionKey;
+import io.davit.repository.run.Run;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -30,7 +37,9 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +52,7 @@ import org.springframework.test.annotation.DirtiesContext.ClassMode;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.util.FileSystemUtils;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * From the schedule to the copy, and back. On a cluster that is there, {@code advance} moves the operators' time alone, away from that of the cluster's objects:
@@ -169,6 +179,94 @@ class BackupOperatorTest {
         assertThat(hourly.getStatus().missedRuns()).isEqualTo(4);
         assertThat(listRunsOf(cluster, "hourly")).hasSize(1);
         cluster.delete(hourly);
+    }
+
+    @Test
+    void countsRunsThatCannotBeCreatedAsMissed(TestCluster cluster, KubernetesClient client) {
+        HasMetadata quota = cluster.apply("""
+                apiVersion: v1
+                kind: ResourceQuota
+                metadata: {name: full}
+                spec: {hard: {count/backupruns.davit.io: "0"}}
+                """);
+        Await.atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThatThrownBy(() -> client.resource(backupRunYaml("probe", "none"))
+                                .inNamespace(cluster.namespace())
+                                .dryRun()
+                                .create())
+                        .hasMessageContaining("exceeded quota"));
+        Backup hourly = cluster.awaitReady(cluster.apply(backupYaml(
+                "denied", "schedule: '%d * * * *'".formatted(inHalfAnHour().getMinute()))));
+
+        cluster.advance(Duration.ofHours(3));
+
+        Backup denied =
+                cluster.await(Backup.class, "denied", each -> each.getStatus().missedRuns() == 2);
+        assertThat(condition(denied, "Ready")).hasValueSatisfying(ready -> {
+            assertThat(ready.getStatus()).isEqualTo("False");
+            assertThat(ready.getMessage()).contains("exceeded quota");
+        });
+
+        cluster.delete(quota);
+        cluster.awaitIdle();
+        cluster.advance(Duration.ofMinutes(20));
+        assertThat(cluster.await(
+                                Backup.class, "denied", each -> each.getStatus().runs() == 1)
+                        .getStatus()
+                        .missedRuns())
+                .isEqualTo(2);
+        cluster.delete(hourly);
+    }
+
+    private static Optional<Condition> condition(Backup backup, String type) {
+        return StandardStatus.of(backup).conditions().stream()
+                .filter(each -> each.getType().equals(type))
+                .findFirst();
+    }
+
+    @Test
+    void stopsExpiringRunsOnceAnotherClusterHasUsedItsId(TestCluster cluster, KubernetesClient client)
+            throws IOException {
+        Backup backup = cluster.apply(backupYaml("shared", "retention: 1"));
+        String series = cluster.namespace() + "/shared";
+        cluster.delete(cluster.awaitReady(cluster.apply(backupRunYaml("monday", "shared"))));
+        try (Repository repository = Repository.openExisting(
+                new FileBlobStore(folder.resolve("backups/own")),
+                KeyEncryptionKey.of(Files.readAllBytes(folder.resolve("key"))),
+                clock::now)) {
+            Supplier<List<String>> stored = () ->
+                    repository.runs(series).stream().map(run -> run.id().name()).toList();
+            // Neither a deleted BackupRun nor a Backup without its status makes a run foreign.
+            cluster.delete(backup);
+            cluster.awaitDeleted(backup);
+            backup = cluster.apply(backupYaml("shared", "retention: 1"));
+            cluster.awaitReady(cluster.apply(backupRunYaml("tuesday", "shared")));
+            cluster.awaitIdle();
+            assertThat(stored.get()).containsExactly("tuesday");
+
+            String id = repository.runs(series).getFirst().cluster().orElseThrow();
+            ObjectNode metadata = Json.object();
+            metadata.putObject("run").put("uid", "of-the-clone");
+            RunFixtures.writeVerifiedRun(repository, id, series, "clone", metadata);
+            cluster.awaitReady(cluster.apply(backupRunYaml("wednesday", "shared")));
+
+            Run latest = repository.runs(series).getFirst();
+            String newId = latest.cluster().orElseThrow();
+            assertThat(latest.abandonedClusterId()).contains(id);
+            Backup reported = cluster.await(
+                    Backup.class,
+                    "shared",
+                    each -> condition(each, "ForeignRuns").isPresent());
+            assertThat(condition(reported, "ForeignRuns").orElseThrow().getMessage())
+                    .endsWith("{by: %s, from: [%s]}".formatted(newId, id));
+            assertThat(stored.get()).containsExactly("wednesday", "clone", "tuesday");
+
+            client.resource(backup)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            "{\"spec\": {\"takeover\": {\"by\": \"%s\", \"from\": [\"%s\"]}}}".formatted(newId, id));
+            Await.atMost(Duration.ofMinutes(1)).until(stored::get, List.of("wednesday")::equals);
+        }
     }
 
     @Test

@@ -366,6 +366,28 @@ class EtcdSnapshotOperatorTest {
     }
 
     @Test
+    void disownsItsSnapshotsOnceAnotherClusterHasUsedItsId(TestCluster cluster, KubernetesClient client)
+            throws Exception {
+        EtcdSnapshotSchedule schedule = cluster.awaitReady(applySchedule(cluster, "cloned", etcd.url()));
+        String series = cluster.namespace() + "/etcd/cloned";
+        cluster.await(
+                EtcdSnapshotSchedule.class, "cloned", each -> each.getStatus().storage() != null);
+        try (Repository repository = openRepository();
+                MemberClient member = MemberClient.forEndpoint(etcd.url(), null)) {
+            String id = repository.runs(series).getFirst().cluster().orElseThrow();
+            new EtcdSnapshotRepository(repository.forCluster(_ -> new Origin(id, 1)), folder, InstantSource.system())
+                    .takeSnapshot(member, new RunId(series, "clone"), "of-the-clone", _ -> {});
+            cluster.awaitReady(cluster.apply(snapshotYaml("cloned-next", etcd.url())
+                    .replace("spec: {", "spec: {scheduleRef: {name: cloned}, ")));
+
+            assertThat(awaitCondition(client, schedule, "ForeignRuns", "NotTakenOver")
+                            .getMessage())
+                    .endsWith("from: [%s]}".formatted(id));
+        }
+        cluster.delete(schedule);
+    }
+
+    @Test
     void followsBackupLocationToANewDirectory(TestCluster cluster) {
         String location = """
                 apiVersion: davit.io/v1

@@ -173,7 +173,8 @@ public final class ExecPods {
         return pod.getSpec().getVolumes().stream().flatMap(volume -> findPvcName(pod, volume).stream());
     }
 
-    private static Optional<String> findPvcName(Pod pod, Volume volume) {
+    /** Returns the PVC behind a volume of the pod, if it has one. */
+    public static Optional<String> findPvcName(Pod pod, Volume volume) {
         return volume.getEphemeral() != null
                 ? Optional.of(pod.getMetadata().getName() + "-" + volume.getName())
                 : Optional.ofNullable(volume.getPersistentVolumeClaim())

@@ -38,7 +38,7 @@ public final class LossDetector {
                 repository.assessDamage(series);
             }
             return new Reading(
-                    UUID.nameUUIDFromBytes(repository.address().getBytes(UTF_8)).toString(),
+                    LossDetector.locationId(repository),
                     repository.deletionCount(series),
                     repository.readableRuns(series),
                     repository.ownClusterRuns(series),
@@ -57,6 +57,11 @@ public final class LossDetector {
     }
 
     private LossDetector() {}
+
+    /** Returns what identifies a location in a status. */
+    public static String locationId(Repository repository) {
+        return UUID.nameUUIDFromBytes(repository.address().getBytes(UTF_8)).toString();
+    }
 
     /** Returns the next status. A loss lasts until it is acknowledged; damage also ends when no run is damaged. */
     public static StorageStatus next(

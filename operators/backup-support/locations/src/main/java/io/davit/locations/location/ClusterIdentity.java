@@ -6,17 +6,24 @@ import io.davit.operator.Waiting;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.Origin;
 import io.davit.repository.run.Run;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceList;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.retry.RetryPolicy;
@@ -25,8 +32,10 @@ import org.springframework.core.retry.RetryPolicy;
  * Identifies a cluster by the UID of its {@code kube-system} namespace.
  *
  * <p>A restored cluster has the UID of the original, which may still be running. It therefore gets a random suffix, which is stored in a Lease. Davit's API server
- * {@linkplain ClusterAnnotations#COPY_ID publishes} that its store is a copy. A restore of etcd leaves only a bump of the revision. Any other clone is
- * recognized once a run has a higher revision under the same ID.
+ * {@linkplain ClusterAnnotations#COPY_ID publishes} that its store is a copy. A restore of etcd leaves only a bump of the revision.
+ *
+ * <p>Any other clone is recognized by a run that has this cluster's ID, but was started elsewhere. Neither cluster can tell which one is the
+ * original, so both give up the ID: the first one when it finds such a run, and the other when it finds a run of the first.
  *
  * @see <a href="https://opentelemetry.io/docs/specs/semconv/resource/k8s/#cluster">k8s.cluster.uid</a>
  * @see <a href="https://etcd.io/docs/v3.6/op-guide/recovery/">Restoring etcd with a revision bump</a>
@@ -38,6 +47,9 @@ public final class ClusterIdentity {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterIdentity.class);
     private static final String SUFFIX_SEPARATOR = ".";
+    private static final String ABANDONED_ID_ANNOTATION = "davit.io/abandoned-id";
+    private static final String STARTED_RUNS_ANNOTATION = "davit.io/started-runs";
+    private static final Lock START_LOCK = new ReentrantLock();
 
     /** The revision bump that Davit applies, and that the etcd documentation recommends. */
     private static final long REVISION_BUMP = 1_000_000_000;
@@ -76,10 +88,53 @@ public final class ClusterIdentity {
      * @param runs runs that were read before this call
      */
     public Origin identify(List<Run> runs) {
-        return Disruptions.retry(ON_CONFLICT, () -> identifyOnce(runs));
+        return Disruptions.retry(ON_CONFLICT, () -> identifyOnce(runs, (_, _) -> false, UnaryOperator.identity()));
     }
 
-    private Origin identifyOnce(List<Run> runs) {
+    /**
+     * Like {@link #identify(List)}, but also gives up the ID if a run has it that this cluster did not start.
+     *
+     * @param runs runs that were read before this call
+     */
+    public Origin identify(List<Run> runs, KnownRuns known) {
+        return Disruptions.retry(
+                ON_CONFLICT, () -> identifyOnce(runs, known::wasStartedElsewhere, UnaryOperator.identity()));
+    }
+
+    /** Records that a BackupRun or EtcdSnapshot is about to write a run. If that fails, only the object itself shows it. */
+    public void recordStart(HasMetadata object, Instant now) {
+        // Runs that start together would use up their retries on each other.
+        START_LOCK.lock();
+        try {
+            Disruptions.retry(
+                    ON_CONFLICT,
+                    () -> identifyOnce(
+                            List.of(),
+                            (_, _) -> false,
+                            started -> started.with(object.getMetadata().getUid(), now)));
+        } finally {
+            START_LOCK.unlock();
+        }
+    }
+
+    /** What the Lease holds. */
+    private record State(String id, String copyId, String abandonedId, StartedRuns started) {
+
+        static State of(Optional<Lease> lease, String kubeSystemUid) {
+            ObjectMeta metadata = lease.map(Lease::getMetadata).orElseGet(ObjectMeta::new);
+            return new State(
+                    lease.map(Lease::getSpec)
+                            .map(LeaseSpec::getHolderIdentity)
+                            .filter(holder -> kubeSystemUid(holder).equals(kubeSystemUid))
+                            .orElse(kubeSystemUid),
+                    annotation(metadata, ClusterAnnotations.COPY_ID),
+                    annotation(metadata, ABANDONED_ID_ANNOTATION),
+                    StartedRuns.parse(annotation(metadata, STARTED_RUNS_ANNOTATION)));
+        }
+    }
+
+    private Origin identifyOnce(
+            List<Run> runs, BiPredicate<Run, StartedRuns> startedElsewhere, UnaryOperator<StartedRuns> addStart) {
         Optional<Lease> lease = api.get(Lease.class, namespace, LEASE_NAME);
         NamespaceList list =
                 api.read("/api/v1/namespaces?fieldSelector=metadata.name%3Dkube-system", NamespaceList.class);
@@ -94,39 +149,46 @@ public final class ClusterIdentity {
                         - parseRevision(
                                 lease.map(Lease::getMetadata).orElse(system).getResourceVersion())
                 : 0;
+        State state = State.of(lease, system.getUid());
+        String id = state.id();
+        StartedRuns started = addStart.apply(state.started());
         String copyId = annotation(system, ClusterAnnotations.COPY_ID);
-        String knownCopyId = lease.map(each -> annotation(each.getMetadata(), ClusterAnnotations.COPY_ID))
-                .orElse("");
-        String id = lease.map(Lease::getSpec)
-                .map(spec -> spec.getHolderIdentity())
-                .filter(holder -> kubeSystemUid(holder).equals(system.getUid()))
-                .orElse(system.getUid());
-
-        boolean rolledBack = revision > 0
-                && runs.stream()
-                        .anyMatch(run -> run.cluster().equals(Optional.of(id)) && run.clusterRevision() > revision);
-        boolean copied = !copyId.isEmpty() && !copyId.equals(knownCopyId);
-        if (copied || gap >= REVISION_BUMP || rolledBack) {
-            String newId = system.getUid()
-                    + SUFFIX_SEPARATOR
-                    + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
-            saveId(lease, newId, copied ? copyId : knownCopyId);
+        boolean copied = !copyId.isEmpty() && !copyId.equals(state.copyId());
+        boolean restored = copied || gap >= REVISION_BUMP;
+        boolean shared = runs.stream()
+                .anyMatch(run -> run.abandonedClusterId().equals(Optional.of(id))
+                        || (run.cluster().equals(Optional.of(id))
+                                && ((revision > 0 && run.clusterRevision() > revision)
+                                        || startedElsewhere.test(run, started))));
+        if (restored || shared) {
+            State next = new State(
+                    system.getUid()
+                            + SUFFIX_SEPARATOR
+                            + HexFormat.of()
+                                    .toHexDigits(ThreadLocalRandom.current().nextInt()),
+                    copied ? copyId : state.copyId(),
+                    restored ? "" : id,
+                    started);
+            save(lease, next);
             LOG.warn(
-                    "This cluster may have been restored from a snapshot of cluster {}. Its ID is now {}, and retention ignores earlier backups until they are taken over",
+                    "{} {}. Its ID is now {}, and retention ignores earlier backups until they are taken over",
+                    restored
+                            ? "This cluster may have been restored from a snapshot of cluster"
+                            : "This cluster is a copy or has one, because another cluster has used its ID",
                     id,
-                    newId);
-            return new Origin(newId, revision);
+                    next.id());
+            return new Origin(next.id(), revision, next.abandonedId());
         }
-        if (lease.isEmpty() || gap >= REVISION_BUMP / 10) {
-            renewLease(lease, id, knownCopyId);
+        if (lease.isEmpty() || gap >= REVISION_BUMP / 10 || !started.equals(state.started())) {
+            renewLease(lease, new State(id, state.copyId(), state.abandonedId(), started));
         }
-        return new Origin(id, revision);
+        return new Origin(id, revision, state.abandonedId());
     }
 
-    /** Keeps ordinary writes from adding up to a bump. A failure, as on a full etcd, must not prevent a backup. */
-    private void renewLease(Optional<Lease> lease, String id, String copyId) {
+    /** Also keeps ordinary writes from adding up to a bump. A failure, as on a full etcd, must not prevent a backup. */
+    private void renewLease(Optional<Lease> lease, State state) {
         try {
-            saveId(lease, id, copyId);
+            save(lease, state);
         } catch (KubernetesClientException e) {
             if (e.getCode() == 409) {
                 throw e;
@@ -135,16 +197,18 @@ public final class ClusterIdentity {
         }
     }
 
-    private void saveId(Optional<Lease> before, String id, String copyId) {
+    private void save(Optional<Lease> before, State state) {
         Lease lease = before.map(LeaseBuilder::new)
                 .orElseGet(LeaseBuilder::new)
                 .editOrNewMetadata()
                 .withNamespace(namespace)
                 .withName(LEASE_NAME)
-                .addToAnnotations(ClusterAnnotations.COPY_ID, copyId)
+                .addToAnnotations(ClusterAnnotations.COPY_ID, state.copyId())
+                .addToAnnotations(ABANDONED_ID_ANNOTATION, state.abandonedId())
+                .addToAnnotations(STARTED_RUNS_ANNOTATION, state.started().format())
                 .endMetadata()
                 .editOrNewSpec()
-                .withHolderIdentity(id)
+                .withHolderIdentity(state.id())
                 // An update that changes nothing would keep the resource version.
                 .withLeaseTransitions(before.map(Lease::getSpec)
                                 .map(spec -> spec.getLeaseTransitions())

@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,21 @@ public final class LocationResolver {
         this.operatorNamespace = operatorNamespace;
         this.directoryStoreFactory = directoryStoreFactory;
         this.clock = clock;
+    }
+
+    public ClusterIdentity clusterIdentity() {
+        return clusterIdentity;
+    }
+
+    /** Returns the directory in which a Backup's runs are stored; empty for a remote location. */
+    public Optional<Path> findDirectory(Backup backup) {
+        String namespace = backup.getMetadata().getNamespace();
+        LocalObjectReference reference = backup.getSpec().locationRef();
+        return reference == null
+                ? Optional.of(defaultLocation.defaultDirectory())
+                : Optional.ofNullable(
+                                requireLocation(namespace, reference).getSpec().directory())
+                        .map(directory -> defaultLocation.resolveDirectory(namespace, directory.path()));
     }
 
     public Repository open(Backup backup) {

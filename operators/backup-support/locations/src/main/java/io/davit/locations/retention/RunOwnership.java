@@ -2,6 +2,7 @@ package io.davit.locations.retention;
 
 import io.davit.crds.backup.Takeover;
 import io.davit.locations.location.ClusterIdentity;
+import io.davit.locations.location.KnownRuns;
 import io.davit.repository.run.Run;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
@@ -21,6 +22,12 @@ public record RunOwnership(String cluster, List<Run> ownedRuns, List<Run> foreig
 
     /** The placeholder for runs that record no cluster. */
     private static final String UNKNOWN_CLUSTER = "unknown";
+
+    /** Divides the runs after checking them for a second writer, which makes all earlier runs foreign. */
+    public static RunOwnership read(
+            ClusterIdentity identity, List<Run> runs, KnownRuns known, @Nullable Takeover takeover) {
+        return of(runs, identity.identify(runs, known).cluster(), takeover, known::hasObject);
+    }
 
     /** @param hasObject whether the object that wrote a run is in this cluster: the only proof for a run that records no cluster, and none in a cluster that was restored from a snapshot */
     public static RunOwnership of(

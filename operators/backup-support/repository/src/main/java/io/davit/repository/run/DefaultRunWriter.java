@@ -131,6 +131,9 @@ public final class DefaultRunWriter implements RunWriter {
         volumes.writeTo(recorded);
         origin.ifPresent(
                 each -> recorded.put(Run.CLUSTER_KEY, each.cluster()).put(Run.CLUSTER_REVISION_KEY, each.revision()));
+        origin.map(Origin::abandonedId)
+                .filter(each -> !each.isEmpty())
+                .ifPresent(each -> recorded.put(Run.ABANDONED_ID_KEY, each));
         Run run = new Run(
                 id,
                 startTime,

@@ -33,6 +33,8 @@ public record Run(
 
     static final String CLUSTER_REVISION_KEY = "clusterRevision";
 
+    static final String ABANDONED_ID_KEY = "abandonedClusterUid";
+
     /** Returns whether the run lacks part of its intended content. */
     public boolean isPartial() {
         return !metadata.path(MISSING_METADATA_KEY).isEmpty();
@@ -46,6 +48,11 @@ public record Run(
     /** Returns the cluster's resource version when the run started, or 0 if it was not recorded. */
     public long clusterRevision() {
         return metadata.path(CLUSTER_REVISION_KEY).asLong(0);
+    }
+
+    /** Returns the {@linkplain Origin#abandonedId ID that its cluster had given up}. */
+    public Optional<String> abandonedClusterId() {
+        return metadata.path(ABANDONED_ID_KEY).stringValueOpt();
     }
 
     /** Returns the volumes whose files are in restic repositories. */
