@@ -427,7 +427,7 @@ spec:
                       description: Backs up the output of a command that runs in a container, such as a database dump.
                       properties:
                         claimNames:
-                          description: The PersistentVolumeClaims in its namespace whose data the dump covers. Their files are not backed up, unless a volume source names them.
+                          description: The PersistentVolumeClaims in its namespace whose data the dump covers, or none. Their files are not backed up, unless a volume source names them, and are never restored together with the dump. Defaults to the PVC of the selected pods. Required if those have several.
                           items:
                             pattern: '\S'
                             type: string

@@ -405,8 +405,9 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
 
             @Size(max = 64)
             @JsonPropertyDescription(
-                    "The PersistentVolumeClaims in its namespace whose data the dump covers. Their files are"
-                            + " not backed up, unless a volume source names them.")
+                    "The PersistentVolumeClaims in its namespace whose data the dump covers, or none. Their files are"
+                            + " not backed up, unless a volume source names them, and are never restored together with the dump."
+                            + " Defaults to the PVC of the selected pods. Required if those have several.")
             @Nullable
             List<@NotBlank String> claimNames,
 

@@ -98,7 +98,15 @@ public record BackupOperators(
         return new BackupOperators(
                 new BackupController(retentionTask, metrics, new PersistentFailures(clock)),
                 new BackupRunController(
-                        new BackupTask(api, locations, git, backupEngine, retentionTask, clock, maxConcurrentRuns),
+                        new BackupTask(
+                                api,
+                                locations,
+                                git,
+                                backupEngine,
+                                retentionTask,
+                                new VolumeGuard(api, namespace, System.getenv("HOSTNAME")),
+                                clock,
+                                maxConcurrentRuns),
                         metrics),
                 new RestoreController(new RestoreTask(api, locations, backupEngine, history, clock), history),
                 new BackupLocationController(

@@ -4,6 +4,7 @@ import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.capture.CaptureContext;
 import io.davit.backup.capture.CaptureResult;
 import io.davit.backup.capture.UncommittedSnapshots;
+import io.davit.backup.capture.VolumeLimits;
 import io.davit.backup.content.DataSummary;
 import io.davit.backup.content.MissingResources;
 import io.davit.backup.content.VolumeChanges;
@@ -56,6 +57,7 @@ final class BackupTask {
     private final GitLocations gitLocations;
     private final BackupEngine backupEngine;
     private final RetentionTask retentionTask;
+    private final VolumeGuard volumeGuard;
     private final InstantSource clock;
     private final RunQueue runQueue;
 
@@ -68,6 +70,7 @@ final class BackupTask {
             GitLocations gitLocations,
             BackupEngine backupEngine,
             RetentionTask retentionTask,
+            VolumeGuard volumeGuard,
             InstantSource clock,
             int maxConcurrentRuns) {
         this.api = api;
@@ -75,6 +78,7 @@ final class BackupTask {
         this.gitLocations = gitLocations;
         this.backupEngine = backupEngine;
         this.retentionTask = retentionTask;
+        this.volumeGuard = volumeGuard;
         this.clock = clock;
         this.runQueue = new RunQueue(maxConcurrentRuns, clock);
     }
@@ -203,7 +207,7 @@ final class BackupTask {
         RunId id = runId(run);
         Optional<RunWriter> files = gitLocations.beginExport(backup, id);
         if (files.isPresent()) {
-            return RunStatus.of(writeRun(run, backup, files.get(), List.of(), progress));
+            return RunStatus.of(writeRun(run, backup, files.get(), List.of(), VolumeLimits.NONE, progress));
         }
         try (Repository repository = locationResolver.open(backup)) {
             Run storedRun = repository
@@ -223,8 +227,12 @@ final class BackupTask {
     private Run capture(
             Repository repository, BackupRun run, Backup backup, RunId id, Consumer<BackupRun.Status> progress) {
         try {
+            retentionTask.detectSecondWriter(backup, repository, repository.runs(id.series()));
+            locationResolver.clusterIdentity().recordStart(run, clock.instant());
             List<Run> earlier = repository.ownClusterRuns(id.series());
-            return writeRun(run, backup, repository.beginRun(id), earlier, progress);
+            VolumeLimits limits =
+                    volumeGuard.limitsFor(backup, locationResolver.findDirectory(backup), earlier, clock.instant());
+            return writeRun(run, backup, repository.beginRun(id), earlier, limits, progress);
         } catch (RepositoryException e) {
             if (e.reason() != Reason.Exists) {
                 throw e;
@@ -248,6 +256,7 @@ final class BackupTask {
             Backup backup,
             RunWriter writer,
             List<Run> earlierRuns,
+            VolumeLimits limits,
             Consumer<BackupRun.Status> progress) {
         Instant started = clock.instant();
         AtomicReference<String> step = new AtomicReference<>("backing up");
@@ -262,10 +271,13 @@ final class BackupTask {
             report.accept(meter.currentProgress());
             cleanUpSnapshots(backup, runId(run), Optional.empty()); // earlier attempts can no longer commit the run
             CaptureResult captureResult = backupEngine.capture(
-                    backup, writer, new CaptureContext(run.getMetadata().getUid(), meter, action -> {
+                    backup, writer, new CaptureContext(run.getMetadata().getUid(), limits, meter, action -> {
                         step.set(action);
                         report.accept(meter.currentProgress());
                     }));
+            if (limits.mayCopyByDefault()) {
+                RunMetadata.addCheckedSpec(captureResult.metadata(), backup);
+            }
             VolumeCoverage.detectLostVolumes(captureResult.metadata(), earlierRuns);
             VolumeChanges.detect(captureResult.metadata(), earlierRuns, clock.instant());
             MissingResources.read(captureResult.metadata())

@@ -2,6 +2,7 @@ package io.davit.backup.capture;
 
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.DataSummary;
+import io.davit.backup.content.MissingResources;
 import io.davit.backup.content.RunWarnings;
 import io.davit.backup.content.VolumeCoverage;
 import io.davit.backup.hook.BackupHooks;
@@ -9,6 +10,7 @@ import io.davit.backup.hook.VeleroHooks;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.Command;
 import io.davit.crds.backup.Backup.Source;
+import io.davit.crds.backup.BackupRun;
 import io.davit.locations.BackupException;
 import io.davit.locations.command.DataMover;
 import io.davit.locations.command.ExecPods;
@@ -30,6 +32,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Backs up API objects, volumes and the output of commands. */
 public final class BackupCapture {
@@ -103,7 +106,8 @@ public final class BackupCapture {
         Backup.Snapshots snapshots = Objects.requireNonNullElse(backup.getSpec().snapshots(), Backup.Snapshots.DEFAULT);
         try (VolumeCapture volumes =
                 new VolumeCapture(client, api, data, snapshots, result.metadata(), context.progressListener())) {
-            List<SelectedVolume> selected = selector.select(sources, scopes);
+            List<SelectedVolume> selected = selector.select(sources, scopes, context.volumeLimits());
+            reportDeselectedVolumes(selector, result.metadata());
             volumes.prepare(selected);
             selected.forEach(volume -> podNamespaces.add(volume.path().namespace()));
             podNamespaces.stream()
@@ -125,7 +129,7 @@ public final class BackupCapture {
                                     context.progressListener()
                                             .accept("running command "
                                                     + source.command().name());
-                                    data.captureCommand(source.command(), warnings);
+                                    data.captureCommand(source.command(), selector.coveredByDefault(), warnings);
                                 }
                             }));
             volumes.finish();
@@ -134,7 +138,15 @@ public final class BackupCapture {
                     "the data of PVC %s/%s is not backed up: %s".formatted(path.namespace(), path.name(), reason)));
             List<DataPath> skipped = Stream.concat(omitted.keySet().stream(), volumes.failedVolumes().stream())
                     .toList();
-            VolumeCoverage.addToMetadata(result.metadata(), volumes.copiedVolumes(), skipped);
+            // Until the user confirms that a dump covers a PVC, retention keeps the last copy of its files.
+            VolumeCoverage.addToMetadata(
+                    result.metadata(),
+                    volumes.copiedVolumes(),
+                    Stream.concat(
+                                    skipped.stream(),
+                                    selector.coveredByDefault().values().stream()
+                                            .distinct())
+                            .toList());
             VolumeCoverage.addUnusableToMetadata(result.metadata(), selector.unusableVolumes());
             new DataSummary(
                             volumes.copiedVolumes().size(),
@@ -146,6 +158,26 @@ public final class BackupCapture {
             abort(api, result, backupNamespace, e);
             throw e;
         }
+    }
+
+    private static void reportDeselectedVolumes(VolumeSelector selector, ObjectNode metadata) {
+        selector.locationVolumes()
+                .forEach(volume -> RunWarnings.addToMetadata(
+                        metadata,
+                        "the files of PVC %s are left out, because it holds the Backup's location"
+                                .formatted(volume.qualifiedName())));
+        selector.coveredByDefault()
+                .forEach((dump, volume) -> RunWarnings.addToMetadata(
+                        metadata,
+                        "the files of PVC %s are left out, because %s covers them: confirm that with claimNames: [%s], or back them up with claimNames: [none]"
+                                .formatted(volume.qualifiedName(), dump, volume.name())));
+        selector.ambiguousDumps()
+                .forEach(coverage -> MissingResources.addToMetadata(
+                        metadata,
+                        new BackupRun.MissingResource(
+                                "claimNames of " + coverage.dump(),
+                                "a restore must not load the dump on top of its database's files: set claimNames to those of the PVCs %s that hold the database, or to [none]"
+                                        .formatted(coverage.claimNames()))));
     }
 
     /** Returns whether a source selects the pod or one of its volumes. */

@@ -12,11 +12,15 @@ import java.util.function.Consumer;
  * @param transferMeter counts the application data
  * @param progressListener receives a description of the current step
  */
-public record CaptureContext(String runUid, TransferMeter transferMeter, Consumer<String> progressListener) {
+public record CaptureContext(
+        String runUid, VolumeLimits volumeLimits, TransferMeter transferMeter, Consumer<String> progressListener) {
 
     /** Returns the context of a capture that has no BackupRun. */
     public static CaptureContext withoutBackupRun(Consumer<String> progressListener) {
         return new CaptureContext(
-                UUID.randomUUID().toString(), new TransferMeter(InstantSource.system(), _ -> {}), progressListener);
+                UUID.randomUUID().toString(),
+                VolumeLimits.NONE,
+                new TransferMeter(InstantSource.system(), _ -> {}),
+                progressListener);
     }
 }

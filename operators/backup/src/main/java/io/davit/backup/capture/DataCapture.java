@@ -26,6 +26,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -95,8 +96,8 @@ final class DataCapture {
         return dataMover.parallelism();
     }
 
-    void captureCommand(Command command, Consumer<String> warnings) {
-
+    /** @param coveredByDefault the PVC of each dump that names none, which is stored as if it did */
+    void captureCommand(Command command, Map<DataPath, DataPath> coveredByDefault, Consumer<String> warnings) {
         String namespace = Objects.requireNonNullElse(command.namespace(), backupNamespace);
         DataPath path = new DataPath(DataPath.COMMANDS_KIND, namespace, command.name());
         String image = command.image();
@@ -111,7 +112,10 @@ final class DataCapture {
                 streamCommandOutput(pod.container(), command.dump(), path, warnings);
             }
         }
-        dataEntries.addDescriptor(path, api.toTree(command));
+        ObjectNode descriptor = (ObjectNode) api.toTree(command);
+        Optional.ofNullable(coveredByDefault.get(path))
+                .ifPresent(volume -> descriptor.putArray("claimNames").add(volume.name()));
+        dataEntries.addDescriptor(path, descriptor);
         dataProgress.finish(path);
     }
 

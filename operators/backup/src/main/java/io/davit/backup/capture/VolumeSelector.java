@@ -4,7 +4,6 @@ import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.ResourceFilter;
 import io.davit.backup.content.VolumeSnapshots;
-import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.Source;
 import io.davit.crds.backup.Backup.Volume;
 import io.davit.crds.backup.Backup.Volumes;
@@ -17,6 +16,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -50,6 +51,11 @@ final class VolumeSelector {
 
     /** The PVCs that a source has excluded, which no other source's default overrides. */
     private final Set<DataPath> excludedVolumes = new HashSet<>();
+
+    private final Map<DataPath, DataPath> coveredByDefault = new LinkedHashMap<>();
+
+    private final List<DumpCoverage> ambiguousDumps = new ArrayList<>();
+    private final List<DataPath> locationVolumes = new ArrayList<>();
 
     /** False in a cluster that does not serve these kinds. */
     private boolean hasPodsOrPvcs;
@@ -87,7 +93,7 @@ final class VolumeSelector {
      * Returns each selected PVC once, with the settings of the first source that names it, or else has {@code volumes},
      * or else covers it by default.
      */
-    List<SelectedVolume> select(List<Source> sources, Map<Source, NamespaceScope> scopes) {
+    List<SelectedVolume> select(List<Source> sources, Map<Source, NamespaceScope> scopes, VolumeLimits limits) {
         for (Source source : sources) {
             if (source.volume() != null) {
                 add(new SelectedVolume(source, requireNamedPvc(source.volume()), source.volume()));
@@ -103,7 +109,16 @@ final class VolumeSelector {
                 discoverVolumes(source, DEFAULT_SETTINGS, scope);
             }
         });
-        sources.stream().flatMap(source -> Stream.ofNullable(source.command())).forEach(this::deselectCoveredVolumes);
+        limits.locationVolumes().stream().filter(this::isDiscovered).forEach(locationVolumes::add);
+        locationVolumes.forEach(this::deselect);
+        sources.stream()
+                .flatMap(source -> Stream.ofNullable(source.command()))
+                .map(command -> DumpCoverage.of(api, command, backupNamespace))
+                .sorted(Comparator.comparing(coverage -> !coverage.named()))
+                .forEach(this::deselectCoveredVolumes);
+        if (!limits.mayCopyByDefault()) {
+            withholdDefaultVolumes();
+        }
         missingVolumes.keySet().removeAll(selectedVolumes.keySet());
         omittedVolumes.keySet().removeAll(missingVolumes.keySet());
         omittedVolumes.keySet().removeAll(selectedVolumes.keySet());
@@ -125,15 +140,59 @@ final class VolumeSelector {
         return missingVolumes;
     }
 
-    private void deselectCoveredVolumes(Backup.Command dump) {
-        for (String name : Objects.requireNonNullElse(dump.claimNames(), List.<String>of())) {
-            DataPath path = new DataPath(
-                    DataPath.VOLUMES_KIND, Objects.requireNonNullElse(dump.namespace(), backupNamespace), name);
-            selectedVolumes
-                    .values()
-                    .removeIf(volume -> volume.isDiscovered() && volume.path().equals(path));
-            missingVolumes.remove(path);
-            omittedVolumes.remove(path);
+    /** Returns the dumps that name no PVC, each with the only PVC of its pod, which is left out. */
+    Map<DataPath, DataPath> coveredByDefault() {
+        return coveredByDefault;
+    }
+
+    /** Returns the dumps whose databases may be on a selected PVC. */
+    List<DumpCoverage> ambiguousDumps() {
+        return ambiguousDumps;
+    }
+
+    /** Returns the PVCs that are left out because the run is stored on them. */
+    List<DataPath> locationVolumes() {
+        return locationVolumes;
+    }
+
+    private void deselectCoveredVolumes(DumpCoverage coverage) {
+        List<DataPath> candidates = coverage.candidates();
+        if (coverage.named()) {
+            candidates.forEach(this::deselect);
+            return;
+        }
+        if (candidates.size() == 1
+                && (isDiscovered(candidates.getFirst()) || coveredByDefault.containsValue(candidates.getFirst()))) {
+            deselect(candidates.getFirst());
+            coveredByDefault.put(coverage.dump(), candidates.getFirst());
+        } else if (candidates.stream().anyMatch(selectedVolumes::containsKey)) {
+            ambiguousDumps.add(coverage);
+        }
+    }
+
+    /** Returns whether the run is to copy a PVC that no source names. */
+    private boolean isDiscovered(DataPath path) {
+        SelectedVolume volume = selectedVolumes.get(path);
+        return volume == null ? missingVolumes.containsKey(path) : volume.isDiscovered();
+    }
+
+    /** Leaves out a PVC, unless a source names it. */
+    private void deselect(DataPath path) {
+        missingVolumes.remove(path);
+        omittedVolumes.remove(path);
+        selectedVolumes
+                .values()
+                .removeIf(volume -> volume.isDiscovered() && volume.path().equals(path));
+    }
+
+    private void withholdDefaultVolumes() {
+        for (SelectedVolume volume : List.copyOf(selectedVolumes.values())) {
+            if (includesVolumesByDefault(volume.source())) {
+                selectedVolumes.remove(volume.path());
+                missingVolumes.put(
+                        volume.path(),
+                        "the Backup is older than the admission policy that checks whether its author may read the files: list its namespace in spec.sources with volumes: {}, or with excludedResources: [volumes]");
+            }
         }
     }
 

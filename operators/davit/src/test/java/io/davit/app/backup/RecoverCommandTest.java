@@ -16,6 +16,7 @@ import io.davit.app.backup.SimulatedCluster.Output;
 import io.davit.await.Await;
 import io.davit.backup.recovery.Recovery;
 import io.davit.crds.backup.BackupRun;
+import io.davit.crds.backup.Restore;
 import io.davit.locations.command.ExecPods;
 import io.davit.locations.command.HelperPodSpecs;
 import io.davit.repository.run.RunId;
@@ -89,6 +90,93 @@ class RecoverCommandTest {
                 .withName("order");
         Await.atMost(TIMEOUT).until(() -> !webhook.delete().isEmpty());
         Await.atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> cluster.apply("order", settings("blue")));
+    }
+
+    /** Returns a dump whose restore command adds rows, as {@code psql} does. */
+    private static String addingDump(String claimNames) {
+        return dumpSource(false)
+                .replace("cat >/data/rows']", "cat >>/data/rows'], claimNames: [%s]".formatted(claimNames));
+    }
+
+    private static BackupRun.Status statusOfRun(String name) {
+        return lost.api.get(BackupRun.class, "default", name).orElseThrow().getStatus();
+    }
+
+    @Test
+    void aDumpCoversTheOnlyPvcOfItsPodUnlessItCoversNone() {
+        install(lost, "plain", "db", "old");
+        lost.backUp("plain", "1", "{namespaces: [plain]}, " + addingDump(""));
+        install(lost, "beside", "db", "old");
+        lost.backUp(
+                "beside",
+                "1",
+                "{namespaces: [beside]}, " + addingDump("none").replace(">>/data/rows", ">/data/loaded"));
+
+        run("recover plain --yes", 0);
+        run("recover beside --yes", 0);
+
+        assertThat(statusOfRun("plain-1").progress()).isEqualTo("verified");
+        assertThat(statusOfRun("plain-1").volumes()).isNull();
+        assertThat(statusOfRun("plain-1").warnings()).anyMatch(each -> each.contains("PVC plain/db are left out"));
+        assertThat(cluster.rows("plain", "db")).containsExactly("old");
+        assertThat(cluster.exec("beside", "db", "cat /data/rows /data/loaded").lines())
+                .containsExactly("old", "old");
+    }
+
+    /** Such a run is like those of earlier releases, which copied the files unless the dump named the PVC. */
+    @Test
+    void restoresEitherTheDumpOrTheFilesOfARunThatHasBoth() {
+        install(lost, "both", "db", "old");
+        lost.backUp("both", "1", "{namespaces: [both]}, {volume: {namespace: both, claimName: db}}, " + addingDump(""));
+        assertThat(statusOfRun("both-1").volumes()).isOne();
+
+        assertThat(run("recover both --yes", 0).text()).contains("the files of volumes/both/db are not restored");
+        Restore.Status dump = cluster.restore("both-dump", "backup: both, namespaceMapping: {both: both-dump}");
+        String files = "backup: both, namespaceMapping: {both: both-files}, ";
+        cluster.restore("both-files", files + "excludedResources: [commands]");
+        cluster.awaitReady("both-files", "db");
+        String overwrite = files + "conflictPolicies: {commands: Update}";
+        Restore.Status onTop = cluster.restore("both-on-top", overwrite);
+
+        assertThat(dump.failed()).isZero();
+        assertThat(dump.warnings()).anyMatch(each -> each.contains("commands/both/rows covers them"));
+        assertThat(String.valueOf(onTop.changes())).contains("have the files of this run");
+        assertThat(List.of("both", "both-dump", "both-files"))
+                .allSatisfy(
+                        namespace -> assertThat(cluster.rows(namespace, "db")).containsExactly("old"));
+
+        cluster.restore("both-named", overwrite + ", objects: [commands/both/rows]");
+        assertThat(cluster.rows("both-files", "db")).containsExactly("old", "old");
+    }
+
+    @Test
+    void asksWhichOfSeveralPvcsADumpCovers() {
+        lost.apply(
+                "several",
+                pvc("db"),
+                pvc("uploads"),
+                deployment("db", true)
+                        .replace(
+                                "volumes: [",
+                                "volumes: [{name: uploads, persistentVolumeClaim: {claimName: uploads}}, ")
+                        .replace("volumeMounts: [", "volumeMounts: [{name: uploads, mountPath: /uploads}, "));
+        lost.write("several", "db", "old");
+        lost.exec("several", "db", "echo photo >/uploads/file");
+        lost.backUp("several", "1", "{namespaces: [several]}, " + addingDump(""));
+
+        assertThat(statusOfRun("several-1").missing())
+                .singleElement()
+                .asString()
+                .contains("claimNames", "[db, uploads]");
+        assertThat(cluster.restore("several", "backup: several").failure())
+                .asString()
+                .contains("Ambiguous", "excludedResources");
+        assertThat(run("recover several --yes", 1).text()).contains("[volumes/several/db, volumes/several/uploads]");
+        assertThat(cluster.replicas("several", "db")).isZero();
+
+        run("recover several --yes --exclude volumes/several/db", 0);
+        assertThat(cluster.exec("several", "db", "cat /data/rows /uploads/file").lines())
+                .containsExactly("old", "photo");
     }
 
     private static String settings(String color) {

@@ -328,7 +328,7 @@ final class SimulatedCluster implements AutoCloseable {
         return exec(namespace, name, "touch /data/rows; cat /data/rows").lines().toList();
     }
 
-    private String exec(String namespace, String name, String script) {
+    String exec(String namespace, String name, String script) {
         Pod pod = Objects.requireNonNull(
                         Await.atMost(TIMEOUT).until(() -> readyPod(namespace, name), Optional::isPresent))
                 .orElseThrow();

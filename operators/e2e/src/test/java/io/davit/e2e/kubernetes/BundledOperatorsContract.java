@@ -45,6 +45,7 @@ abstract class BundledOperatorsContract {
                 podSelector: {matchLabels: {app: web}}
                 dump: [head, -c, "10000000", /uploads/photos/raw]
                 restore: [sh, -c, cat > /dev/shm/dump]
+                claimNames: [none]
             hooks:
               pre:
               - {name: freeze, namespace: shop, podSelector: {matchLabels: {app: web}}, command: [sh, -c, echo frozen > /uploads/pre]}
