@@ -1,5 +1,7 @@
 package io.davit.admission.application;
 
+import io.davit.admission.webhook.OutageRule;
+import io.davit.admission.cluster.OwnUser;
 import io.davit.admission.cluster.ApiOwnerSource;
 import io.davit.admission.cluster.ApiPullSecretSource;
 import io.davit.admission.cluster.ClusterReader;
@@ -54,8 +56,8 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
- * Evaluates admission policies as a webhook, and scans a cluster's existing objects. With the argument {@code
- * watchdog}, runs the {@linkplain WatchdogApplication watchdog} instead, and with {@code test NAME}, the {@link WebhookConnectivityCheck}.
+ * Evaluates admission policies as a webhook, and scans a cluster's existing objects. With the arguments {@code test
+ * NAME}, runs the {@link WebhookConnectivityCheck} instead.
  *
  * <p>An application that imports this class may add beans: {@link JavaPolicy Java policies}, and any {@code @Webhook}.
  */
@@ -65,8 +67,6 @@ import org.springframework.core.env.Environment;
 @Import({ReportRoutes.class, ServiceEventRecorder.class, AdmissionApplication.PolicyWebhookFactory.class})
 public class AdmissionApplication {
 
-    static final String APPLICATION_NAME_PROPERTY = "spring.application.name=davit-admission-webhooks";
-
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionApplication.class);
     private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(30);
     private static final Duration MIN_SCAN_INTERVAL = Duration.ofSeconds(30);
@@ -75,7 +75,7 @@ public class AdmissionApplication {
         if (arguments.length == 2 && arguments[0].equals("test")) {
             System.exit(WebhookConnectivityCheck.run(arguments[1]));
         }
-        (List.of(arguments).contains("watchdog") ? WatchdogApplication.builder() : builder()).run(arguments);
+        builder().run(arguments);
     }
 
     /**
@@ -85,7 +85,7 @@ public class AdmissionApplication {
         return new SpringApplicationBuilder(AdmissionApplication.class)
                 .sources(additionalSources)
                 .properties(
-                        APPLICATION_NAME_PROPERTY,
+                        "spring.application.name=davit-admission-webhooks",
                         "spring.main.banner-mode=off",
                         "server.port=8081",
                         "davit.management-server.enabled=true");
@@ -172,14 +172,8 @@ public class AdmissionApplication {
     }
 
     @Bean
-    WebhookMonitor webhookMonitor(
-            ObjectProvider<WebhookStatus> webhooks, ServiceEventRecorder events, MeterRegistry meters) {
-        WebhookMonitor monitor = new WebhookMonitor(webhooks::getIfAvailable, events, Clock.systemUTC());
-        Gauge.builder("davit.admission.unregistered.timestamp", monitor::lastUnregisteredEpochSeconds)
-                .description("Time at which the watchdog last unregistered the webhooks")
-                .baseUnit("seconds")
-                .register(meters);
-        return monitor;
+    WebhookMonitor webhookMonitor(ObjectProvider<WebhookStatus> webhooks, ServiceEventRecorder events) {
+        return new WebhookMonitor(webhooks::getIfAvailable, events, Clock.systemUTC());
     }
 
     @Bean
@@ -280,18 +274,26 @@ public class AdmissionApplication {
                         new ApiOwnerSource(WatchedObjects.createReader(cluster.clusterClient()))));
     }
 
+    @Bean
+    OutageRule outageRule(OperatorCluster cluster, AdmissionProperties properties) {
+        return OutageRule.of(properties.failurePolicy())
+                .whileInstalled(
+                        OwnUser.name(cluster.clusterClient()),
+                        Objects.requireNonNullElse(cluster.client().getNamespace(), "default"));
+    }
+
     /** Creates the webhooks, which share everything but their phase. */
     record PolicyWebhookFactory(
             ActivePolicies policies,
             PolicyWebhook.ClusterAccess lookups,
-            AdmissionProperties properties,
+            OutageRule outage,
             ImageVerifier images,
             ViolationRecorder violations,
             MeterRegistry meters) {
 
         PolicyWebhook forPhase(Phase phase) {
             return new PolicyWebhook(
-                    phase, policies, lookups, properties.failurePolicy(), images.timeout(), violations, meters);
+                    phase, policies, lookups, outage, images.timeout(), violations, meters);
         }
     }
 

@@ -19,11 +19,11 @@ import org.springframework.util.unit.DataSize;
  * @param directory Directory with additional policies, bindings, parameters and exceptions.
  * @param resources Whether to evaluate the cluster's ValidatingPolicy, MutatingPolicy and PolicyException resources.
  * @param allowExistingViolations Default of the annotation davit.io/allow-existing-violations.
- * @param failurePolicy How the API server treats a request if the webhook is unavailable.
+ * @param failurePolicy What happens to a write while no replica responds. Fail leaves that to the failurePolicy of each
+ *     policy that denies or mutates. Ignore admits every write.
  * @param cacheSize Memory budget for the namespaces, parameters and lookups that policies read. Defaults to a quarter
  *     of the maximum heap size.
  * @param scan Background scan of existing objects.
- * @param watchdog Watchdog that unregisters unresponsive webhooks.
  */
 @ConfigurationProperties("davit.admission")
 public record AdmissionProperties(
@@ -33,10 +33,9 @@ public record AdmissionProperties(
         @Nullable Path directory,
         @DefaultValue("true") boolean resources,
         @DefaultValue("false") boolean allowExistingViolations,
-        @DefaultValue("Ignore") FailurePolicy failurePolicy,
+        @DefaultValue("Fail") FailurePolicy failurePolicy,
         @Nullable DataSize cacheSize,
-        @DefaultValue Scanning scan,
-        @DefaultValue Watching watchdog) {
+        @DefaultValue Scanning scan) {
 
     long cacheBytes() {
         return cacheSize == null ? Runtime.getRuntime().maxMemory() / 4 : Math.max(0, cacheSize.toBytes());
@@ -57,14 +56,4 @@ public record AdmissionProperties(
             @DefaultValue("500") int maxResultsPerNamespace,
             @DefaultValue("10000") int maxResults,
             @DefaultValue("false") boolean policyReports) {}
-
-    /**
-     * The watchdog.
-     *
-     * @param interval Delay between probes.
-     * @param patience How long the webhooks may be unresponsive before they are unregistered.
-     */
-    public record Watching(
-            @DefaultValue("5s") Duration interval,
-            @DefaultValue("30s") Duration patience) {}
 }

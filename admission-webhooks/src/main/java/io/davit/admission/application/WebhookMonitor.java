@@ -31,14 +31,6 @@ final class WebhookMonitor {
         return state;
     }
 
-    /** Returns when the watchdog last unregistered the webhooks, in epoch seconds, or 0. */
-    long lastUnregisteredEpochSeconds() {
-        return Optional.ofNullable(webhookStatus.get())
-                .flatMap(WebhookStatus::lastUnregistered)
-                .map(Instant::getEpochSecond)
-                .orElse(0L);
-    }
-
     void update() {
         WebhookStatus current = webhookStatus.get();
         if (current == null) {

@@ -1,4 +1,4 @@
-/** The standalone admission webhook service and its watchdog, for any Kubernetes cluster. */
+/** The standalone admission webhook service, for any Kubernetes cluster. */
 @NullMarked
 package io.davit.admission.application;
 

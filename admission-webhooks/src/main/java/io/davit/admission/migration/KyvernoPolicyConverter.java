@@ -62,12 +62,11 @@ final class KyvernoPolicyConverter {
                 .path("failurePolicy")
                 .asString(spec.path("failurePolicy").asString(""))
                 .equals("Ignore");
-        if (ignoresErrors) {
-            draft.addNote(
-                    "failurePolicy: Ignore also concerns the webhook; set it in the chart of the webhook service");
-            if (!type.equals(CEL_FIELD)) {
-                draft.spec().put("failurePolicy", "Ignore");
-            }
+        if (ignoresErrors && type.equals(CEL_FIELD)) {
+            draft.addNote("Kyverno ignores only an outage for this rule, whereas failurePolicy: Ignore would also ignore"
+                    + " errors in its expressions; add that field to admit writes during an outage");
+        } else if (ignoresErrors) {
+            draft.spec().put("failurePolicy", "Ignore");
         }
         validate.at("/cel/variables")
                 .forEach(each -> draft.variables().reserveName(each.path("name").asString("")));

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param templates the workloads to whose pod templates it also applies
  * @param matchConditions the expressions of the match conditions
- * @param canReject whether it can reject a request
+ * @param failsClosed whether it rejects a request that it cannot evaluate
  * @param rejectsOnError whether it rejects a request for which a match condition fails, unless that is exempt or a {@link CleanupUpdates}
  */
 public record PolicyScope(
@@ -25,7 +25,7 @@ public record PolicyScope(
         List<PodTemplateRule> templates,
         List<String> matchConditions,
         List<PolicyException> exceptions,
-        boolean canReject,
+        boolean failsClosed,
         boolean rejectsOnError) {
 
     /** @param path the JSON pointer to the pod template in the objects that the rule matches */
@@ -56,17 +56,17 @@ public record PolicyScope(
         List<String> conditions = policy.matchConditions().stream()
                 .map(each -> each instanceof PolicyExpression.Compiled compiled ? compiled.source() : "true")
                 .toList();
-        boolean strict = !policy.ignoresFailures() && policy.paramKind() == null && !options.allowsExistingViolations();
+        boolean strict = policy.paramKind() == null && !options.allowsExistingViolations();
         return bound.bindings().stream().map(binding -> {
-            boolean rejects = policy instanceof MutatingPolicy ? !policy.ignoresFailures() : hasDenyAction(binding);
+            boolean failsClosed = !policy.ignoresFailures() && (policy instanceof MutatingPolicy || hasDenyAction(binding));
             return new PolicyScope(
                     policy.matchConstraints(),
                     binding.matchResources(),
                     templates,
                     conditions,
                     exceptions,
-                    rejects,
-                    rejects && strict);
+                    failsClosed,
+                    failsClosed && strict);
         });
     }
 

@@ -33,7 +33,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
     private final Duration maxWait;
     private final ActivePolicies policies;
     private final ClusterAccess lookups;
-    private final FailurePolicy failurePolicy;
+    private final OutageRule outage;
     private final BiConsumer<ReviewedRequest, Result> violationListener;
     private final PolicyMeters meters;
 
@@ -72,7 +72,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
             Phase phase,
             ActivePolicies policies,
             ClusterAccess lookups,
-            FailurePolicy failurePolicy,
+            OutageRule outage,
             Duration maxWait,
             BiConsumer<ReviewedRequest, Result> violationListener,
             MeterRegistry registry) {
@@ -80,7 +80,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
         this.maxWait = maxWait;
         this.policies = policies;
         this.lookups = lookups;
-        this.failurePolicy = failurePolicy;
+        this.outage = outage;
         this.violationListener = violationListener;
         this.meters = new PolicyMeters(registry);
     }
@@ -92,7 +92,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
                 Phase.VALIDATING,
                 new ActivePolicies(policies),
                 lookups,
-                failurePolicy,
+                OutageRule.of(failurePolicy),
                 Duration.ZERO,
                 (_, _) -> {},
                 registry);
@@ -120,8 +120,8 @@ public final class PolicyWebhook implements ReviewEndpoint {
                 ? policies.get().mutatingScopes(this::shouldInvoke)
                 : policies.get().validatingScopes();
         List<ValidatingWebhook> entries = isReinvoked()
-                ? WebhookRules.buildWebhooks("reinvoked-", scopes, true, FailurePolicy.Ignore)
-                : WebhookRules.buildWebhooks("", scopes, mutates(), failurePolicy);
+                ? WebhookRules.buildWebhooks("reinvoked-", scopes, true, OutageRule.ADMIT_ALL)
+                : WebhookRules.buildWebhooks("", scopes, mutates(), outage);
         // A timeout could admit the request, and the server reserves a tenth of it for the response.
         int seconds = Math.max(MIN_TIMEOUT_SECONDS, (int) Math.ceilDiv(maxWait.toMillis() + 500, 900));
         entries.forEach(each -> each.setTimeoutSeconds(seconds));

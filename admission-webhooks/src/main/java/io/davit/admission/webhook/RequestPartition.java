@@ -17,23 +17,15 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Separates the requests that a policy could reject, which fail closed, from the others, which fail open. The parts are
+ * Separates the requests that some policy fails closed from the others, which fail open. The parts are
  * disjoint and each calls all policies, so that a request is still reviewed exactly once.
  */
 final class RequestPartition {
 
-    /** No pod can be scheduled after a restart of all nodes until controllers have removed their taints. */
-    private static final String IS_CONTROLLER_NODE_UPDATE_EXPR = and(
-            "request.resource.resource == 'nodes'",
-            "request.resource.group == ''",
-            "request.operation == 'UPDATE'",
-            or(
-                    "'system:serviceaccounts:kube-system' in request.userInfo.?groups.orValue([])",
-                    "request.userInfo.?username.orValue('') == 'system:kube-controller-manager'"));
-
     private final List<PolicyScope> allScopes;
     private final List<PolicyScope> failClosedScopes;
     private final NamespacePartition namespaces;
+    private final OutageRule outage;
     private final boolean mutates;
     private final boolean versionConverted;
     private final DetailLevel detailLevel;
@@ -51,18 +43,26 @@ final class RequestPartition {
             List<Requirement> namespaces,
             String condition) {
 
-        static Part singlePart(FailurePolicy failurePolicy, List<PolicyScope> scopes) {
-            return new Part("", failurePolicy, scopes, List.of(), TRUE);
+        static Part failingOpen(List<PolicyScope> scopes) {
+            return new Part("", FailurePolicy.Ignore, scopes, List.of(), TRUE);
+        }
+
+        /** Returns the parts that disregard which of the policies a request matches. */
+        static List<Part> coarsest(List<PolicyScope> scopes, OutageRule outage) {
+            return List.of(
+                    new Part("", FailurePolicy.Fail, scopes, List.of(), outage.condition()),
+                    new Part("open.", FailurePolicy.Ignore, scopes, List.of(), not(outage.condition())));
         }
     }
 
-    RequestPartition(List<PolicyScope> scopes, boolean mutates, boolean versionConverted, DetailLevel detailLevel) {
+    RequestPartition(List<PolicyScope> scopes, OutageRule outage, boolean mutates, boolean versionConverted, DetailLevel detailLevel) {
         this.allScopes = scopes;
-        this.failClosedScopes = scopes.stream().filter(PolicyScope::canReject).toList();
+        this.failClosedScopes = scopes.stream().filter(PolicyScope::failsClosed).toList();
         this.namespaces = NamespacePartition.bySelectors(failClosedScopes.stream()
                 .map(PolicyScope::namespaceLabelRequirements)
                 .distinct()
                 .toList());
+        this.outage = outage;
         this.mutates = mutates;
         this.versionConverted = versionConverted;
         this.detailLevel = detailLevel;
@@ -97,7 +97,7 @@ final class RequestPartition {
                 .filter(each -> hasPartitionedSelector(each)
                         && NamespacePartition.overlaps(part, each.namespaceLabelRequirements()))
                 .toList();
-        String closed = or(
+        String closed = failClosedCondition(
                 selecting.stream().map(each -> partitionExpression(each, true).toCel()));
         String prefix = "ns-"
                 + UUID.nameUUIDFromBytes(part.toString().getBytes(StandardCharsets.UTF_8))
@@ -113,8 +113,8 @@ final class RequestPartition {
                 new Part("open." + prefix, FailurePolicy.Ignore, allScopes, part, and(remaining, not(closed))));
     }
 
-    private static String failClosedCondition(Stream<String> scopeConditions) {
-        return and(or(scopeConditions), not(IS_CONTROLLER_NODE_UPDATE_EXPR));
+    private String failClosedCondition(Stream<String> scopeConditions) {
+        return and(or(scopeConditions), outage.condition());
     }
 
     private boolean hasPartitionedSelector(PolicyScope scope) {

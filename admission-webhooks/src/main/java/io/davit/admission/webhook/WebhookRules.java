@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  * Builds webhook rules that match exactly the requests that some policy matches.
  *
  * <p>One webhook receives requests in their original version. The service cannot convert objects, so for each version
- * that a policy names, an additional webhook receives the other versions converted to it. With the failure policy
- * {@code Fail}, each of them is divided by a {@link RequestPartition}.
+ * that a policy names, an additional webhook receives the other versions converted to it. If a policy
+ * fails closed, each of them is divided by a {@link RequestPartition}.
  */
 final class WebhookRules {
 
@@ -56,7 +56,7 @@ final class WebhookRules {
 
     /** @param prefix distinguishes the names from those of other webhooks in the same configuration */
     static List<ValidatingWebhook> buildWebhooks(
-            String prefix, List<PolicyScope> scopes, boolean mutates, FailurePolicy failurePolicy) {
+            String prefix, List<PolicyScope> scopes, boolean mutates, OutageRule outage) {
         // An invalid version matches nothing, but would make the whole configuration invalid.
         List<String> versions = Stream.concat(
                         Stream.of(REQUEST_VERSION),
@@ -74,9 +74,9 @@ final class WebhookRules {
                     .filter(scope -> !toWebhookRules(scope, version).isEmpty())
                     .toList();
             List<Part> parts =
-                    failurePolicy == FailurePolicy.Fail && matching.stream().anyMatch(PolicyScope::canReject)
-                            ? partition(matching, mutates, !version.equals(REQUEST_VERSION), remaining)
-                            : List.of(Part.singlePart(FailurePolicy.Ignore, matching));
+                    !outage.equals(OutageRule.ADMIT_ALL) && matching.stream().anyMatch(PolicyScope::failsClosed)
+                            ? partition(matching, outage, mutates, !version.equals(REQUEST_VERSION), remaining)
+                            : List.of(Part.failingOpen(matching));
             remaining -= conditionLengths(parts).sum();
             parts.stream()
                     .filter(part -> !part.scopes().isEmpty())
@@ -86,13 +86,13 @@ final class WebhookRules {
     }
 
     /** Lowers the detail level until the conditions fit, which only lets more requests fail closed. */
-    private static List<Part> partition(List<PolicyScope> scopes, boolean mutates, boolean converted, int remaining) {
+    private static List<Part> partition(List<PolicyScope> scopes, OutageRule outage, boolean mutates, boolean converted, int remaining) {
         return Stream.of(DetailLevel.CONDITIONS, DetailLevel.OBJECT_LABELS, DetailLevel.REQUEST)
-                .map(detail -> new RequestPartition(scopes, mutates, converted, detail).computeParts())
+                .map(detail -> new RequestPartition(scopes, outage, mutates, converted, detail).computeParts())
                 .filter(parts -> conditionLengths(parts).sum() <= remaining
                         && conditionLengths(parts).allMatch(each -> each <= MAX_CONDITION_LENGTH))
                 .findFirst()
-                .orElse(List.of(Part.singlePart(FailurePolicy.Fail, scopes)));
+                .orElseGet(() -> Part.coarsest(scopes, outage));
     }
 
     private static IntStream conditionLengths(List<Part> parts) {

@@ -94,7 +94,6 @@ class AdmissionScopeTest {
             Replica replica = installation.start(
                     "--davit.admission.directory=" + directory,
                     "--davit.admission.action=Deny",
-                    "--davit.admission.failure-policy=Fail",
                     "--davit.admission.ready.image-tags=true",
                     "--davit.admission.ready.memory-limits=true",
                     "--davit.webhook.excluded-namespaces=cni");

@@ -130,7 +130,7 @@ class ConfiguredPoliciesTest {
     }
 
     @Test
-    void defaultsToWarnActionAndIgnoreFailurePolicy() {
+    void defaultsToWarnActionAndTheFailurePolicyOfEachPolicy() {
         assertThat(new Binder(new MapConfigurationPropertySource())
                         .bindOrCreate("davit.admission", AdmissionProperties.class))
                 .isEqualTo(new AdmissionProperties(
@@ -140,10 +140,9 @@ class ConfiguredPoliciesTest {
                         null,
                         true,
                         false,
-                        FailurePolicy.Ignore,
+                        FailurePolicy.Fail,
                         null,
-                        new AdmissionProperties.Scanning(true, Duration.ofHours(1), 500, 10_000, false),
-                        new AdmissionProperties.Watching(Duration.ofSeconds(5), Duration.ofSeconds(30))));
+                        new AdmissionProperties.Scanning(true, Duration.ofHours(1), 500, 10_000, false)));
     }
 
     private PolicySet loadPolicies(Map<String, String> settings, Clock clock) {

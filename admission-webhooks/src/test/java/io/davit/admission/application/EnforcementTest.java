@@ -36,7 +36,6 @@ class EnforcementTest extends KubernetesTestBase {
     @Override
     String chartValues() {
         return """
-        failClosed: true
         policies:
           ready: {image-tags: Audit}
           reads: [{apiGroups: [""], resources: [configmaps]}]

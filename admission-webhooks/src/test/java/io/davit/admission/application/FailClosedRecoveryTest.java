@@ -1,5 +1,6 @@
 package io.davit.admission.application;
 
+import io.davit.webhook.registration.Watchdog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Ways in which policy engines have locked clusters, each with {@code failurePolicy: Fail}. {@code -Ddavit.test.kubeconfig} replays them against that
+ * Ways in which policy engines have locked clusters, each with a policy that fails closed. {@code -Ddavit.test.kubeconfig} replays them against that
  * cluster, whose API server has to reach this machine as {@code -Ddavit.webhook.host}.
  */
 @Tag("e2e")
@@ -49,7 +50,6 @@ class FailClosedRecoveryTest {
 
     private static final String KUBECONFIG = System.getProperty("davit.test.kubeconfig", "");
     private static final String[] FAIL_CLOSED_ARGS = {
-        "--davit.admission.failure-policy=Fail",
         "--davit.admission.ready.image-tags=Deny",
         "--davit.admission.scan.enabled=false",
         "--davit.webhook.watchdog=true"
@@ -93,12 +93,6 @@ class FailClosedRecoveryTest {
         assertThat(dryRunDeployment("kube-system", "network").isOk()).isTrue();
         assertThat(dryRunDeployment(serviceNamespace, "policies").isOk()).isTrue();
 
-        // The network of pods is in a namespace that nobody has excluded.
-        installation.startWatchdog(cluster.config(serviceNamespace));
-        AdmissionTestCluster.await(
-                "the withdrawal",
-                () -> dryRunDeployment(workloadNamespace, "network").isOk());
-
         installation.start(FAIL_CLOSED_ARGS);
         awaitEnforced();
     }
@@ -106,11 +100,13 @@ class FailClosedRecoveryTest {
     @Test
     void keepsWebhooksUnregisteredWhileReplicasAreUnreachable() throws Exception {
         Replica replica = installation.start(FAIL_CLOSED_ARGS);
-        installation.startWatchdog(cluster.config(serviceNamespace));
         installation.isolate(replica);
-        AdmissionTestCluster.await(
-                "the withdrawal",
-                () -> dryRunDeployment(workloadNamespace, "nginx").isOk());
+        Watchdog watchdog =
+                new Watchdog(cluster.client(), serviceNamespace, serviceNamespace, Duration.ZERO, Clock.systemUTC());
+        AdmissionTestCluster.await("the withdrawal", () -> {
+            watchdog.look();
+            return dryRunDeployment(workloadNamespace, "nginx").isOk();
+        });
         Webhooks webhooks = replica.context().getBean(Webhooks.class);
         AdmissionTestCluster.await(
                 "the time", () -> webhooks.lastUnregisteredAt().isPresent());
@@ -119,13 +115,6 @@ class FailClosedRecoveryTest {
 
         assertThat(dryRunDeployment(workloadNamespace, "nginx").isOk()).isTrue();
         assertThat(replica.get("/actuator/prometheus")).contains("davit_webhook_registered 0.0");
-
-        assertThat(replica.get("/actuator/prometheus"))
-                .containsPattern("davit_admission_unregistered_timestamp_seconds [1-9]");
-        AdmissionTestCluster.await(
-                "the Event",
-                () -> cluster.client().v1().events().inNamespace(serviceNamespace).list().getItems().stream()
-                        .anyMatch(each -> each.getReason().equals("WebhooksUnregistered")));
 
         installation.reconnect(replica);
         awaitEnforced();
@@ -260,14 +249,9 @@ class FailClosedRecoveryTest {
     }
 
     @Test
-    void staysClosedAfterTheLastReplicaStopsUntilTheWatchdogActs() throws IOException {
+    void staysClosedAfterTheLastReplicaStops() throws IOException {
         installation.stop(installation.start(FAIL_CLOSED_ARGS));
         assertThat(dryRunDeployment(workloadNamespace, "nginx:1.29").message()).contains("failed calling webhook");
-
-        installation.startWatchdog(cluster.config(serviceNamespace));
-        AdmissionTestCluster.await(
-                "the withdrawal",
-                () -> webhookConfiguration().get().getWebhooks().isEmpty());
     }
 
     private void awaitEnforced() {

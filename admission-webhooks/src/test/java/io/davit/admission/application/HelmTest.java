@@ -39,14 +39,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The chart, installed by the helm on the PATH. The service and the watchdog run with the settings and the accounts of their Deployments. */
+/** The chart, installed by the helm on the PATH. The service runs with the settings and the account of its Deployment. */
 @Tag("e2e")
 class HelmTest {
 
     private static final String NAMESPACE = "guard";
     private static final String RELEASE = "davit-admission-webhooks";
     private static final String NAME = NAMESPACE + "-" + RELEASE;
-    private static final Set<String> SERVICE_ACCOUNTS = Set.of(RELEASE, RELEASE + "-watchdog");
 
     @TempDir
     private Path workDir;
@@ -84,7 +83,7 @@ class HelmTest {
                     "policies.reads=[{\"apiGroups\":[\"\"],\"resources\":[\"configmaps\"]}]",
                     "--set-file",
                     "policies.files.own=" + workDir.resolve("own.yaml"));
-            assertThat(output).doesNotContain("would violate").contains("The watchdog unregisters the webhooks");
+            assertThat(output).doesNotContain("would violate").contains("writes that match a Deny policy");
             assertThat(cluster.client()
                             .configMaps()
                             .inNamespace(NAMESPACE)
@@ -127,6 +126,15 @@ class HelmTest {
             cluster.client().v1().events().inNamespace(NAMESPACE).delete();
             helm.run("uninstall", RELEASE, "--namespace", NAMESPACE);
             assertThat(remainingObjects(cluster)).isEmpty();
+        }
+    }
+
+    @Test
+    void staysClosedWithTheValuesOfAnEarlierRelease() throws Exception {
+        String values = "failurePolicy=Ignore,watchdog.enabled=true,failClosed=";
+        for (boolean failClosed : List.of(true, false)) {
+            assertThat(new Helm(workDir).run("template", RELEASE, ChartTest.CHART.toString(), "--set", values + failClosed))
+                    .contains("failure-policy\\\":\\\"" + (failClosed ? "Fail" : "Ignore"));
         }
     }
 
@@ -209,9 +217,7 @@ class HelmTest {
                 "the entry", () -> !cluster.dryRun(deployment).isOk());
 
         installation.kill(replica);
-        installation.startWatchdog(cluster.config(NAMESPACE, RELEASE + "-watchdog"));
-        AdmissionTestCluster.await(
-                "the withdrawal", () -> configuration.get().getWebhooks().isEmpty());
+        assertThat(cluster.dryRun(deployment).message()).contains("failed calling webhook");
     }
 
     static String mountedConfigMap(KubernetesClient client) {
@@ -299,7 +305,7 @@ class HelmTest {
             List<Subject> subjects, Supplier<List<PolicyRule>> rules, Set<Permission> permissions) {
         subjects.stream()
                 .map(Subject::getName)
-                .filter(SERVICE_ACCOUNTS::contains)
+                .filter(RELEASE::equals)
                 .forEach(account -> rules.get()
                         .forEach(rule -> rule.getVerbs()
                                 .forEach(verb -> rule.getResources()
@@ -316,7 +322,8 @@ class HelmTest {
         for (ObjectNode event : AdmissionTestCluster.readAuditEvents(log)) {
             String account =
                     event.at("/user/username").asString("").replace("system:serviceaccount:" + NAMESPACE + ":", "");
-            if (SERVICE_ACCOUNTS.contains(account) && event.has("objectRef")) {
+            // Every user may ask who they are.
+            if (account.equals(RELEASE) && event.has("objectRef") && !event.at("/objectRef/resource").asString("").equals("selfsubjectreviews")) {
                 boolean created = event.at("/responseStatus/code").asInt(0) == 201;
                 Stream.of(
                                 event.path("verb").asString(),

@@ -36,7 +36,7 @@ class RepeatedApplyTest extends KubernetesTestBase {
     String chartValues() {
         try {
             registry = new PrivateRegistry(Files.createDirectory(workDir.resolve("registry")));
-            return "{failClosed: true, imageVerification: {registries: ['%s'], pullSecrets: [shared], caBundle: %s}}"
+            return "{imageVerification: {registries: ['%s'], pullSecrets: [shared], caBundle: %s}}"
                     .formatted(registry.host(), Json.quote(registry.readFile("tls.crt")));
         } catch (Exception e) {
             throw new IllegalStateException(e);

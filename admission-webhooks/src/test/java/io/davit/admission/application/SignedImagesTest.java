@@ -36,7 +36,6 @@ class SignedImagesTest extends KubernetesTestBase {
         try {
             registry = new PrivateRegistry(Files.createDirectory(workDir.resolve("registry")));
             return """
-                    failClosed: true
                     scan: {policyReports: true, interval: 5s}
                     policies: {reads: [{apiGroups: [""], resources: [configmaps], namespace: platform}]}
                     imageVerification: {registries: ["%s"], pullSecrets: [shared], podPullSecrets: true, caBundle: %s}

@@ -116,14 +116,6 @@ final class WebhookInstallation implements AutoCloseable {
         return replica;
     }
 
-    ConfigurableApplicationContext startWatchdog(Config config) {
-        return run(
-                WatchdogApplication.builder(),
-                config,
-                new AtomicBoolean(true),
-                List.of("--davit.admission.watchdog.interval=100ms", "--davit.admission.watchdog.patience=1s"));
-    }
-
     private ConfigurableApplicationContext run(
             SpringApplicationBuilder application, Config config, AtomicBoolean connected, List<String> arguments) {
         Interceptor disconnectInterceptor = new Interceptor() {

@@ -1,5 +1,9 @@
 package io.davit.admission.webhook;
 
+import io.davit.cel.Authorizer;
+import io.davit.model.GroupVersionResource;
+import io.davit.admission.verdict.TestPolicies;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.admission.known.KnownObjects;
@@ -96,12 +100,64 @@ class WebhookRulesTest {
         for (String yaml : List.of(
                 denyPolicy("a", POD_RESOURCE_RULES, "isSemver(object.metadata.name)"),
                 denyPolicy("a", POD_RESOURCE_RULES, "object.metadata.labels.exists(k, v, k == v)"),
-                failing.replace("validations:", "failurePolicy: Ignore\n  validations:"),
                 failing
                         + "{apiVersion: davit.io/v1, kind: PolicyException, metadata: {name: a}, spec: {policies: [a], namespaces: [ns0], until: 2999-01-01, reason: old}}")) {
             assertThat(matchedFailurePolicies(failurePoliciesByWebhook(compile(yaml)), request("Pod", 0, "{}")))
                     .as(yaml)
                     .containsExactly("Fail");
+        }
+    }
+
+    @Test
+    void failsOpenIfThePolicyOrTheAdministratorChoosesIgnore() {
+        String yaml = denyPolicy("a", POD_RESOURCE_RULES, "");
+        PolicySet ignoring = compile(yaml.replace("validations:", "failurePolicy: Ignore\n  validations:"));
+
+        assertThat(List.of(
+                        failurePoliciesByWebhook(ignoring),
+                        failurePoliciesByWebhook(compile(yaml), OutageRule.of(FailurePolicy.Ignore))))
+                .allSatisfy(webhooks -> assertThat(matchedFailurePolicies(webhooks, request("Pod", 0, "{}")))
+                        .containsExactly("Ignore"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kube-flannel, system:serviceaccounts:kube-system, true, Ignore",
+        "kube-flannel, system:serviceaccounts:kube-flannel, true, Fail",
+        "shop, system:serviceaccounts:kube-system, true, Fail",
+        "shop, developers, true, Fail",
+        "shop, developers, false, Ignore"
+    })
+    void failsOpenForTheRecoveryOfTheNetworkAndAfterAnUninstallation(
+            String namespace, String group, boolean installed, String expected) {
+        ObjectNode pod = TestPolicies.parse("{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: %s}}".formatted(namespace))
+                .object();
+        ObjectNode review = ReviewedRequest.identifyingFields(new GroupVersionResource("", "v1", "pods"), pod)
+                .put("operation", "CREATE")
+                .set("object", pod);
+        review.putObject("userInfo").put("username", "a").putArray("groups").add(group);
+        ReviewedRequest request =
+                new ReviewedRequest(review, new KnownObjects()::namespace, _ -> new FixedAuthorizer(installed));
+        OutageRule outage = OutageRule.of(FailurePolicy.Fail).whileInstalled("system:serviceaccount:guard:a", "guard");
+
+        for (String selector : List.of("", ", namespaceSelector: {matchExpressions: [{key: env, operator: DoesNotExist}]}")) {
+            PolicySet policies = compile(denyPolicy("a", POD_RESOURCE_RULES + selector, ""));
+            assertThat(matchedFailurePolicies(failurePoliciesByWebhook(policies, outage), request))
+                    .as(selector)
+                    .containsExactly(expected);
+        }
+    }
+
+    private record FixedAuthorizer(boolean allows) implements Authorizer {
+
+        @Override
+        public Decision authorize(Attributes attributes) {
+            return new Decision(allows, "", null);
+        }
+
+        @Override
+        public Authorizer forServiceAccount(String namespace, String name) {
+            return this;
         }
     }
 
@@ -156,9 +212,13 @@ class WebhookRulesTest {
 
     /** Returns the webhooks with their failure policies. */
     private static Map<WebhookMatcher, String> failurePoliciesByWebhook(PolicySet policies) {
+        return failurePoliciesByWebhook(policies, OutageRule.of(FailurePolicy.Fail));
+    }
+
+    private static Map<WebhookMatcher, String> failurePoliciesByWebhook(PolicySet policies, OutageRule outage) {
         Map<WebhookMatcher, String> webhooks = new HashMap<>();
         for (ValidatingWebhook each :
-                WebhookRules.buildWebhooks("", policies.validatingScopes(), false, FailurePolicy.Fail)) {
+                WebhookRules.buildWebhooks("", policies.validatingScopes(), false, outage)) {
             ObjectNode json = Json.mapper().valueToTree(each);
             json.putObject("objectSelector");
             webhooks.put(WebhookMatcher.of(json), each.getFailurePolicy());

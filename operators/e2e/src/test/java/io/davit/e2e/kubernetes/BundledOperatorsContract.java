@@ -264,7 +264,6 @@ abstract class BundledOperatorsContract {
                 .valueStream()
                 .filter(pod -> pod.at("/spec/containers/0/image").asString().startsWith(Node.REGISTRY))
                 .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
-                .filter(pod -> !pod.at("/metadata/name").asString().contains("watchdog"))
                 .toList();
 
         assertThat(operators)

@@ -58,14 +58,15 @@ class PolicyEnforcementIT {
                 .contains("Policies are not being evaluated");
         awaitConditionReason("team-label", "WebhookUnavailable");
         eventually(() -> assertThat(node.run("kubectl --namespace policies get events"))
-                .contains("WebhookUnavailable", "WebhooksUnregistered"));
+                .contains("WebhookUnavailable"));
+        awaitRejection("failed calling webhook");
     }
 
     @Test
     @Order(2)
     void isReachableWithHostNetwork() throws Exception {
         node.run("helm upgrade policies charts/admission-webhooks --namespace policies --reuse-values --wait --values "
-                + node.writeTempFile(guide.yamlContaining("failClosed") + """
+                + node.writeTempFile(guide.yamlContaining("excludedNamespaces") + """
 
         hostNetwork: true
         replicas: 1
@@ -103,12 +104,22 @@ class PolicyEnforcementIT {
 
     @Test
     @Order(4)
-    void recoversFromTheLossOfAllPodsAndARestartOfTheControlPlane() throws Exception {
-        node.run(node.killContainersCommand("--all-namespaces") + """
-        kubectl delete pods --all --all-namespaces --force
-        kubectl create deployment shop --image nginx:1.29 --dry-run=server 2>&1 | grep 'failed calling webhook'
-        kill -KILL $(cat /run/kube-apiserver.pid /run/kube-controller-manager.pid /run/kubelet.pid)
-        """);
+    void recoversFromTheLossOfAllPodsAndARestartOfTheNode() throws Exception {
+        node.run("kubectl create namespace kube-flannel");
+        node.run("kubectl --namespace kube-flannel create deployment network --image nginx:1.29 --replicas 0");
+        node.run("""
+        kubectl --namespace kube-flannel patch deployment network --patch '{"spec": {"template": {"metadata": {"labels": {"team": "a"}}}}}'
+        """ + SCALE_COMMAND + 0);
+        awaitNoReplica();
+        node.run("kubectl create deployment shop --image nginx:1.29 --dry-run=server 2>&1 | grep 'failed calling webhook'");
+        node.run("kubectl --namespace kube-flannel scale deployment network --replicas 1");
+        eventually(() ->
+                assertThat(node.get("pods --namespace kube-flannel").path("items")).hasSize(1));
+        node.run(SCALE_COMMAND + 1);
+        node.run("kubectl delete pods --all --all-namespaces --force");
+
+        node.stop();
+        node.start(System.getProperty("kubernetes.oldest"));
 
         awaitRejection("(team-label)");
         node.run(CREATE_POD_COMMAND + " --labels team=a");
@@ -118,8 +129,7 @@ class PolicyEnforcementIT {
     @Order(5)
     void failsClosedWhenWebhookIsDownUntilBypassed() throws Exception {
         node.run(SCALE_COMMAND + 0);
-        eventually(() ->
-                assertThat(node.get("pods " + POD_SELECTOR_FLAGS).path("items")).isEmpty());
+        awaitNoReplica();
         awaitRejection("failed calling webhook");
         node.run("kubectl create service clusterip web --tcp 80");
 
@@ -128,6 +138,24 @@ class PolicyEnforcementIT {
 
         node.run(SCALE_COMMAND + 1);
         awaitRejection("(team-label)");
+    }
+
+    /** No replica is left that could unregister the webhooks. */
+    @Test
+    @Order(6)
+    void blocksNothingAfterItsNamespaceIsDeletedDuringAnOutage() throws Exception {
+        node.run(SCALE_COMMAND + 0);
+        awaitNoReplica();
+        awaitRejection("failed calling webhook");
+
+        node.run("kubectl delete namespace policies");
+
+        node.run(CREATE_POD_COMMAND);
+    }
+
+    private void awaitNoReplica() {
+        eventually(() ->
+                assertThat(node.get("pods " + POD_SELECTOR_FLAGS).path("items")).isEmpty());
     }
 
     private void awaitRejection(String message) {
