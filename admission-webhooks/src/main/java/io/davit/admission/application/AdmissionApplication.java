@@ -266,7 +266,7 @@ public class AdmissionApplication {
     @Bean
     PolicyWebhook.ClusterAccess lookups(OperatorCluster cluster, WatchedObjects watched) {
         return new PolicyWebhook.ClusterAccess(
-                watched.knownObjects(),
+                watched::forReview,
                 watched::getNamespace,
                 user -> new SubjectAccessReviewAuthorizer(cluster.clusterClient(), user),
                 new ClusterTypes(WatchedObjects.createReader(cluster.clusterClient()), Clock.systemUTC()),

@@ -1,5 +1,6 @@
 package io.davit.admission.cluster;
 
+import io.davit.admission.known.ReadThrough;
 import io.davit.admission.known.CacheBudget;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.known.RequiredObjects;
@@ -36,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Caches the objects that policies read, using watches, so that a review needs no API request. */
+/** Caches the objects that policies read, using watches, so that a review needs no API request for those that exist. */
 @RbacRule(
         resources = "namespaces",
         verbs = {"get", "list", "watch"})
@@ -53,6 +54,7 @@ public final class WatchedObjects implements AutoCloseable {
     private final ClusterReader cluster;
     private final KnownObjects knownObjects = new KnownObjects();
     private final Map<RequiredObjects, Informer<GenericKubernetesResource>> informers = new ConcurrentHashMap<>();
+    private final Map<GroupVersionKind, ServedResource> resources = new ConcurrentHashMap<>();
     private final Map<GroupVersionKind, Instant> suspendedUntil = new ConcurrentHashMap<>();
     private final CacheBudget budget;
     private final Clock clock;
@@ -81,6 +83,24 @@ public final class WatchedObjects implements AutoCloseable {
 
     public KnownObjects knownObjects() {
         return knownObjects;
+    }
+
+    /** Returns the objects for one review, which include those that were created a moment ago. */
+    public KnownObjects forReview() {
+        UncachedReader reader = new UncachedReader(cluster);
+        return ReadThrough.over(
+                knownObjects,
+                query -> findWatchedResource(query.kind(), query.namespace())
+                        .map(resource -> reader.read(resource, query))
+                        .orElse(List.of()));
+    }
+
+    /** Returns the resource if a watch would report its objects in the namespace, which is empty for the cluster scope. */
+    private Optional<ServedResource> findWatchedResource(GroupVersionKind kind, String namespace) {
+        RequiredObjects objects = new RequiredObjects(kind, namespace);
+        return Optional.ofNullable(resources.get(kind))
+                .filter(resource -> resource.namespaced() != namespace.isEmpty())
+                .filter(_ -> informers.keySet().stream().anyMatch(objects::overlaps));
     }
 
     /** Sets the listener that is called after each change to the cache. */
@@ -243,6 +263,7 @@ public final class WatchedObjects implements AutoCloseable {
                 GenericKubernetesResource.class,
                 WatchedObjects::withoutManagedFields,
                 change -> updateCache(resource, change.object(), change.after() == null));
+        resources.put(objects.kind(), resource);
         informers.put(objects, watch);
         try {
             watch.start()

@@ -1,5 +1,6 @@
 package io.davit.admission.known;
 
+import io.davit.model.selector.LabelSelector;
 import io.davit.admission.manifest.Manifest;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.json.Json;
@@ -27,9 +28,10 @@ public final class KnownObjects {
     /** The end of each message of {@link #unavailable}. */
     public static final String OVER_BUDGET = " exceed the memory budget of the policy cache";
 
-    private final Map<GroupVersionKind, KindStore> storesByKind = new ConcurrentHashMap<>();
-    private final Set<RequiredObjects> evicted = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger evictionCounter = new AtomicInteger();
+    private final Map<GroupVersionKind, KindStore> storesByKind;
+    private final Set<RequiredObjects> evicted;
+    private final AtomicInteger evictionCounter;
+    private final Function<ReadThrough.Query, List<ObjectNode>> onMiss;
 
     /**
      * A secondary index on a kind. It is built on first use, so declare it as a constant.
@@ -37,6 +39,21 @@ public final class KnownObjects {
      * @param keys returns the index keys of an object
      */
     public record Index(GroupVersionKind kind, Function<ObjectNode, Set<String>> keys) {}
+
+    public KnownObjects() {
+        this.storesByKind = new ConcurrentHashMap<>();
+        this.evicted = ConcurrentHashMap.newKeySet();
+        this.evictionCounter = new AtomicInteger();
+        this.onMiss = _ -> List.of();
+    }
+
+    /** Creates a view for {@link ReadThrough}. */
+    KnownObjects(KnownObjects cache, Function<ReadThrough.Query, List<ObjectNode>> onMiss) {
+        this.storesByKind = cache.storesByKind;
+        this.evicted = cache.evicted;
+        this.evictionCounter = cache.evictionCounter;
+        this.onMiss = onMiss;
+    }
 
     public static KnownObjects of(Collection<ObjectNode> objects) {
         KnownObjects cached = new KnownObjects();
@@ -59,7 +76,21 @@ public final class KnownObjects {
      * @param namespace empty for a cluster-scoped object
      */
     public @Nullable ObjectNode get(GroupVersionKind kind, String namespace, String name) {
-        return storeFor(kind).objects.get(namespace + "/" + name);
+        ObjectNode cached = storeFor(kind).objects.get(namespace + "/" + name);
+        if (cached != null || name.isEmpty()) {
+            return cached;
+        }
+        return onMiss.apply(new ReadThrough.Query(kind, namespace, name, LabelSelector.everything())).stream()
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the objects in a namespace that have the labels, sorted by name. */
+    List<ObjectNode> select(GroupVersionKind kind, String namespace, LabelSelector labels) {
+        List<ObjectNode> cached = in(kind, namespace).stream()
+                .filter(each -> labels.matches(Meta.of(each).labels()))
+                .toList();
+        return cached.isEmpty() ? onMiss.apply(new ReadThrough.Query(kind, namespace, "", labels)) : cached;
     }
 
     /** Returns the objects in a namespace, sorted by name. */

@@ -44,7 +44,12 @@ public record ParamResolver(KnownObjects suppliedParams, KnownObjects clusterObj
                 evictedReads.recordParam(reference);
                 throw new MisconfiguredPolicyException(unavailable.get());
             }
-            return reference.applyNotFoundAction(findParams(clusterObjects, kind, reference, location));
+            found = findParams(clusterObjects, kind, reference, location);
+            if (found.isEmpty() && location.isEmpty() && !namespace.isEmpty()) {
+                // The first object of a namespaced kind may just have been created.
+                found = findParams(clusterObjects, kind, reference, namespace);
+            }
+            return reference.applyNotFoundAction(found);
         };
     }
 
@@ -53,7 +58,7 @@ public record ParamResolver(KnownObjects suppliedParams, KnownObjects clusterObj
         return !findParams(supplied, kind, reference, reference.namespace()).isEmpty();
     }
 
-    /** If the kind has no objects, its scope does not matter. */
+    /** Infers the scope from any object of the kind. */
     private boolean isNamespaced(GroupVersionKind kind, ParamReference reference) {
         return suppliedParams
                 .findAny(kind)
@@ -69,8 +74,6 @@ public record ParamResolver(KnownObjects suppliedParams, KnownObjects clusterObj
             ObjectNode param = knownObjects.get(kind, namespace, reference.name());
             return param == null ? List.of() : List.of(param);
         }
-        return knownObjects.in(kind, namespace).stream()
-                .filter(each -> selector.matches(Meta.of(each).labels()))
-                .toList();
+        return knownObjects.select(kind, namespace, selector);
     }
 }

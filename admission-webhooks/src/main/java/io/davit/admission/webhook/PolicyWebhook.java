@@ -1,5 +1,6 @@
 package io.davit.admission.webhook;
 
+import java.util.function.Supplier;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.mutation.JsonPatchDiff;
 import io.davit.admission.mutation.MutatingPolicyChain;
@@ -54,11 +55,12 @@ public final class PolicyWebhook implements ReviewEndpoint {
     /**
      * The cluster lookups available to policies.
      *
+     * @param knownObjects returns the objects for one review
      * @param namespaces looks up a namespace by name
      * @param authorizers returns the authorizer for a {@code userInfo}
      */
     public record ClusterAccess(
-            KnownObjects knownObjects,
+            Supplier<KnownObjects> knownObjects,
             Function<String, ObjectNode> namespaces,
             Function<ObjectNode, Authorizer> authorizers,
             MutatingPolicyChain.TypeResolver typeResolver,
@@ -138,10 +140,11 @@ public final class PolicyWebhook implements ReviewEndpoint {
     }
 
     private List<Result> evaluate(ReviewedRequest request) {
+        KnownObjects knownObjects = lookups.knownObjects().get();
         return mutates()
                 ? MutatingPolicyChain.applyOnce(
-                        policies.get(), request, lookups.knownObjects(), lookups.typeResolver(), this::shouldInvoke)
-                : policies.get().validate(request, lookups.knownObjects(), request::isInVersionMatchedBy);
+                        policies.get(), request, knownObjects, lookups.typeResolver(), this::shouldInvoke)
+                : policies.get().validate(request, knownObjects, request::isInVersionMatchedBy);
     }
 
     @Override

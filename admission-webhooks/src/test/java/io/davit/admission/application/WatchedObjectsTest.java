@@ -1,5 +1,12 @@
 package io.davit.admission.application;
 
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.known.ParamResolver;
+import io.davit.model.selector.LabelSelector;
+import io.davit.policy.MisconfiguredPolicyException;
+import io.davit.policy.ParamKind;
+import io.davit.policy.ParamReference;
+import io.davit.policy.ParamSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.admission.cluster.WatchedObjects;
@@ -43,6 +50,37 @@ class WatchedObjectsTest {
                     return watched.staleWatches().containsKey(BOATS) != served;
                 });
             }
+        }
+    }
+
+    @Test
+    void findsParametersAndLookupsThatTheWatchHasNotReportedYet() throws MisconfiguredPolicyException {
+        GroupVersionKind kind = new GroupVersionKind("", "v1", "ConfigMap");
+        try (AdmissionTestCluster cluster = AdmissionTestCluster.start()) {
+            WatchedObjects watched =
+                    new WatchedObjects(ClusterClient.of(cluster.client()), Long.MAX_VALUE, Clock.systemUTC());
+            watched.watch(List.of(new RequiredObjects(kind, "shop")));
+            // The watch now lags for good.
+            watched.close();
+            for (String namespace : List.of("shop", "unwatched")) {
+                cluster.ensureNamespace(namespace);
+                cluster.createOrFail(
+                        "{apiVersion: v1, kind: ConfigMap, metadata: {name: limits, namespace: %s, labels: {a: b}}}"
+                                .formatted(namespace));
+            }
+            KnownObjects objects = watched.forReview();
+            ParamSource.ParamLister params =
+                    new ParamResolver(new KnownObjects(), objects).listerFor(new ParamKind(kind.apiVersion(), kind.kind()));
+
+            assertThat(params.find(new ParamReference("limits", "", null, true), "shop")).hasSize(1);
+            assertThat(params.find(new ParamReference("", "", LabelSelector.parse("a in (b, c)"), false), "shop"))
+                    .hasSize(1);
+            assertThat(params.find(new ParamReference("", "", LabelSelector.parse("a=c"), false), "shop"))
+                    .isEmpty();
+            assertThat(objects.get(kind, "shop", "limits")).isNotNull();
+            assertThat(objects.get(kind, "shop", "limits,metadata.namespace=shop")).isNull();
+            assertThat(objects.get(kind, "unwatched", "limits")).isNull();
+            assertThat(watched.knownObjects().all(kind)).isEmpty();
         }
     }
 

@@ -51,7 +51,7 @@ final class PolicyFixtures {
         return PolicyWebhook.validating(
                 policies,
                 new PolicyWebhook.ClusterAccess(
-                        knownObjects,
+                        () -> knownObjects,
                         knownObjects::namespace,
                         user -> new DenyAllAuthorizer(),
                         version -> Optional.empty(),
