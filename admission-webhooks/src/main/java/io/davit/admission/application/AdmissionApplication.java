@@ -1,11 +1,10 @@
 package io.davit.admission.application;
 
-import io.davit.admission.webhook.OutageRule;
-import io.davit.admission.cluster.OwnUser;
 import io.davit.admission.cluster.ApiOwnerSource;
 import io.davit.admission.cluster.ApiPullSecretSource;
 import io.davit.admission.cluster.ClusterReader;
 import io.davit.admission.cluster.ClusterTypes;
+import io.davit.admission.cluster.OwnUser;
 import io.davit.admission.cluster.SubjectAccessReviewAuthorizer;
 import io.davit.admission.cluster.WatchedObjects;
 import io.davit.admission.image.CachingImageVerifier;
@@ -23,6 +22,7 @@ import io.davit.admission.verdict.AdmissionScope;
 import io.davit.admission.verdict.JavaPolicy;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.WorkloadOwnerResolver;
+import io.davit.admission.webhook.OutageRule;
 import io.davit.admission.webhook.PolicyWebhook;
 import io.davit.admission.webhook.PolicyWebhook.Phase;
 import io.davit.admission.webhook.ViolationRecorder;
@@ -292,8 +292,7 @@ public class AdmissionApplication {
             MeterRegistry meters) {
 
         PolicyWebhook forPhase(Phase phase) {
-            return new PolicyWebhook(
-                    phase, policies, lookups, outage, images.timeout(), violations, meters);
+            return new PolicyWebhook(phase, policies, lookups, outage, images.timeout(), violations, meters);
         }
     }
 

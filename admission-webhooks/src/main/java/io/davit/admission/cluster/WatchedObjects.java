@@ -1,8 +1,8 @@
 package io.davit.admission.cluster;
 
-import io.davit.admission.known.ReadThrough;
 import io.davit.admission.known.CacheBudget;
 import io.davit.admission.known.KnownObjects;
+import io.davit.admission.known.ReadThrough;
 import io.davit.admission.known.RequiredObjects;
 import io.davit.model.GroupResource;
 import io.davit.model.GroupVersionKind;

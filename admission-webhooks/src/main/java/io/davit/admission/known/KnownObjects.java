@@ -1,10 +1,10 @@
 package io.davit.admission.known;
 
-import io.davit.model.selector.LabelSelector;
 import io.davit.admission.manifest.Manifest;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
+import io.davit.model.selector.LabelSelector;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

@@ -217,6 +217,7 @@ public final class BuiltInPolicies {
     private static ObjectNode readPolicy(String name) {
         ObjectNode policy = readManifests(name + "/policy.yaml").getFirst().object();
         ObjectNode spec = policy.withObjectProperty("spec");
+        PolicySource.expandVariables(spec);
         PolicySource.expandValidations(spec);
         if (!spec.has("matchConstraints")) {
             ObjectNode base = name.equals(RESTRICTED_POLICY_NAME)

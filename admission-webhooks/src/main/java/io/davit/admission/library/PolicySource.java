@@ -1,5 +1,6 @@
 package io.davit.admission.library;
 
+import io.davit.admission.image.PodImage;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
@@ -17,7 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>A validation with {@code require} instead of {@code expression} tests each element {@code it} of the list {@code
  * forEach}, which defaults to all containers. Its message ends with the {@code offender} expression of each element
- * that fails.
+ * that fails. A variable whose expression is {@code $images} lists the {@linkplain PodImage#findAllExpression images} of the
+ * pod.
  *
  * <p>{@code values} lists the expressions that tell one violation from another, each for a value or a list of values. An
  * existing violation may keep its combinations of them, but not gain one. Null stands for all values. The default is the
@@ -43,6 +45,14 @@ final class PolicySource {
             }
         }
         return base;
+    }
+
+    static void expandVariables(ObjectNode spec) {
+        for (JsonNode variable : spec.path("variables")) {
+            if (variable.path("expression").asString("").equals("$images")) {
+                ((ObjectNode) variable).put("expression", PodImage.findAllExpression("variables.pod"));
+            }
+        }
     }
 
     static void expandValidations(ObjectNode spec) {

@@ -63,8 +63,9 @@ final class KyvernoPolicyConverter {
                 .asString(spec.path("failurePolicy").asString(""))
                 .equals("Ignore");
         if (ignoresErrors && type.equals(CEL_FIELD)) {
-            draft.addNote("Kyverno ignores only an outage for this rule, whereas failurePolicy: Ignore would also ignore"
-                    + " errors in its expressions; add that field to admit writes during an outage");
+            draft.addNote(
+                    "Kyverno ignores only an outage for this rule, whereas failurePolicy: Ignore would also ignore"
+                            + " errors in its expressions; add that field to admit writes during an outage");
         } else if (ignoresErrors) {
             draft.spec().put("failurePolicy", "Ignore");
         }

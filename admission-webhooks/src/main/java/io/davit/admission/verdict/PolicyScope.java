@@ -58,7 +58,8 @@ public record PolicyScope(
                 .toList();
         boolean strict = policy.paramKind() == null && !options.allowsExistingViolations();
         return bound.bindings().stream().map(binding -> {
-            boolean failsClosed = !policy.ignoresFailures() && (policy instanceof MutatingPolicy || hasDenyAction(binding));
+            boolean failsClosed =
+                    !policy.ignoresFailures() && (policy instanceof MutatingPolicy || hasDenyAction(binding));
             return new PolicyScope(
                     policy.matchConstraints(),
                     binding.matchResources(),

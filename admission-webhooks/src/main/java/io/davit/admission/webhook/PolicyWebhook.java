@@ -1,6 +1,5 @@
 package io.davit.admission.webhook;
 
-import java.util.function.Supplier;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.mutation.JsonPatchDiff;
 import io.davit.admission.mutation.MutatingPolicyChain;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Serves the active policies of one phase as one webhook. */

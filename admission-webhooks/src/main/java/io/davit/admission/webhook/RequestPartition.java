@@ -55,7 +55,12 @@ final class RequestPartition {
         }
     }
 
-    RequestPartition(List<PolicyScope> scopes, OutageRule outage, boolean mutates, boolean versionConverted, DetailLevel detailLevel) {
+    RequestPartition(
+            List<PolicyScope> scopes,
+            OutageRule outage,
+            boolean mutates,
+            boolean versionConverted,
+            DetailLevel detailLevel) {
         this.allScopes = scopes;
         this.failClosedScopes = scopes.stream().filter(PolicyScope::failsClosed).toList();
         this.namespaces = NamespacePartition.bySelectors(failClosedScopes.stream()

@@ -7,7 +7,6 @@ import io.davit.admission.webhook.RequestPartition.Part;
 import io.davit.admission.webhook.ScopeExpression.DetailLevel;
 import io.davit.model.name.Names;
 import io.davit.model.selector.Requirement;
-import io.davit.operator.Webhook.FailurePolicy;
 import io.davit.policy.ResourceRule;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchCondition;
@@ -86,7 +85,8 @@ final class WebhookRules {
     }
 
     /** Lowers the detail level until the conditions fit, which only lets more requests fail closed. */
-    private static List<Part> partition(List<PolicyScope> scopes, OutageRule outage, boolean mutates, boolean converted, int remaining) {
+    private static List<Part> partition(
+            List<PolicyScope> scopes, OutageRule outage, boolean mutates, boolean converted, int remaining) {
         return Stream.of(DetailLevel.CONDITIONS, DetailLevel.OBJECT_LABELS, DetailLevel.REQUEST)
                 .map(detail -> new RequestPartition(scopes, outage, mutates, converted, detail).computeParts())
                 .filter(parts -> conditionLengths(parts).sum() <= remaining

@@ -1,6 +1,5 @@
 package io.davit.admission.application;
 
-import io.davit.webhook.registration.Watchdog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -13,6 +12,7 @@ import io.davit.pki.ServerIdentity;
 import io.davit.storage.Store;
 import io.davit.storage.memory.MemoryStore;
 import io.davit.webhook.Webhooks;
+import io.davit.webhook.registration.Watchdog;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;

@@ -133,7 +133,8 @@ class HelmTest {
     void staysClosedWithTheValuesOfAnEarlierRelease() throws Exception {
         String values = "failurePolicy=Ignore,watchdog.enabled=true,failClosed=";
         for (boolean failClosed : List.of(true, false)) {
-            assertThat(new Helm(workDir).run("template", RELEASE, ChartTest.CHART.toString(), "--set", values + failClosed))
+            assertThat(new Helm(workDir)
+                            .run("template", RELEASE, ChartTest.CHART.toString(), "--set", values + failClosed))
                     .contains("failure-policy\\\":\\\"" + (failClosed ? "Fail" : "Ignore"));
         }
     }
@@ -323,7 +324,9 @@ class HelmTest {
             String account =
                     event.at("/user/username").asString("").replace("system:serviceaccount:" + NAMESPACE + ":", "");
             // Every user may ask who they are.
-            if (account.equals(RELEASE) && event.has("objectRef") && !event.at("/objectRef/resource").asString("").equals("selfsubjectreviews")) {
+            if (account.equals(RELEASE)
+                    && event.has("objectRef")
+                    && !event.at("/objectRef/resource").asString("").equals("selfsubjectreviews")) {
                 boolean created = event.at("/responseStatus/code").asInt(0) == 201;
                 Stream.of(
                                 event.path("verb").asString(),

@@ -1,19 +1,19 @@
 package io.davit.admission.application;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.admission.cluster.WatchedObjects;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.known.ParamResolver;
+import io.davit.admission.known.RequiredObjects;
+import io.davit.admission.verdict.LimitRanges;
+import io.davit.model.GroupVersionKind;
 import io.davit.model.selector.LabelSelector;
+import io.davit.operator.client.ClusterClient;
 import io.davit.policy.MisconfiguredPolicyException;
 import io.davit.policy.ParamKind;
 import io.davit.policy.ParamReference;
 import io.davit.policy.ParamSource;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.davit.admission.cluster.WatchedObjects;
-import io.davit.admission.known.RequiredObjects;
-import io.davit.admission.verdict.LimitRanges;
-import io.davit.model.GroupVersionKind;
-import io.davit.operator.client.ClusterClient;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,15 +70,17 @@ class WatchedObjectsTest {
             }
             KnownObjects objects = watched.forReview();
             ParamSource.ParamLister params =
-                    new ParamResolver(new KnownObjects(), objects).listerFor(new ParamKind(kind.apiVersion(), kind.kind()));
+                    new ParamResolver(new KnownObjects(), objects).listerFor(new ParamKind(kind));
 
-            assertThat(params.find(new ParamReference("limits", "", null, true), "shop")).hasSize(1);
+            assertThat(params.find(new ParamReference("limits", "", null, true), "shop"))
+                    .hasSize(1);
             assertThat(params.find(new ParamReference("", "", LabelSelector.parse("a in (b, c)"), false), "shop"))
                     .hasSize(1);
             assertThat(params.find(new ParamReference("", "", LabelSelector.parse("a=c"), false), "shop"))
                     .isEmpty();
             assertThat(objects.get(kind, "shop", "limits")).isNotNull();
-            assertThat(objects.get(kind, "shop", "limits,metadata.namespace=shop")).isNull();
+            assertThat(objects.get(kind, "shop", "limits,metadata.namespace=shop"))
+                    .isNull();
             assertThat(objects.get(kind, "unwatched", "limits")).isNull();
             assertThat(watched.knownObjects().all(kind)).isEmpty();
         }

@@ -1,9 +1,5 @@
 package io.davit.admission.webhook;
 
-import io.davit.cel.Authorizer;
-import io.davit.model.GroupVersionResource;
-import io.davit.admission.verdict.TestPolicies;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.admission.known.KnownObjects;
@@ -16,6 +12,9 @@ import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
 import io.davit.admission.verdict.Selectors;
+import io.davit.admission.verdict.TestPolicies;
+import io.davit.cel.Authorizer;
+import io.davit.model.GroupVersionResource;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.operator.Webhook.FailurePolicy;
@@ -35,6 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -130,7 +130,8 @@ class WebhookRulesTest {
     })
     void failsOpenForTheRecoveryOfTheNetworkAndAfterAnUninstallation(
             String namespace, String group, boolean installed, String expected) {
-        ObjectNode pod = TestPolicies.parse("{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: %s}}".formatted(namespace))
+        ObjectNode pod = TestPolicies.parse(
+                        "{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: %s}}".formatted(namespace))
                 .object();
         ObjectNode review = ReviewedRequest.identifyingFields(new GroupVersionResource("", "v1", "pods"), pod)
                 .put("operation", "CREATE")
@@ -140,7 +141,8 @@ class WebhookRulesTest {
                 new ReviewedRequest(review, new KnownObjects()::namespace, _ -> new FixedAuthorizer(installed));
         OutageRule outage = OutageRule.of(FailurePolicy.Fail).whileInstalled("system:serviceaccount:guard:a", "guard");
 
-        for (String selector : List.of("", ", namespaceSelector: {matchExpressions: [{key: env, operator: DoesNotExist}]}")) {
+        for (String selector :
+                List.of("", ", namespaceSelector: {matchExpressions: [{key: env, operator: DoesNotExist}]}")) {
             PolicySet policies = compile(denyPolicy("a", POD_RESOURCE_RULES + selector, ""));
             assertThat(matchedFailurePolicies(failurePoliciesByWebhook(policies, outage), request))
                     .as(selector)
@@ -217,8 +219,7 @@ class WebhookRulesTest {
 
     private static Map<WebhookMatcher, String> failurePoliciesByWebhook(PolicySet policies, OutageRule outage) {
         Map<WebhookMatcher, String> webhooks = new HashMap<>();
-        for (ValidatingWebhook each :
-                WebhookRules.buildWebhooks("", policies.validatingScopes(), false, outage)) {
+        for (ValidatingWebhook each : WebhookRules.buildWebhooks("", policies.validatingScopes(), false, outage)) {
             ObjectNode json = Json.mapper().valueToTree(each);
             json.putObject("objectSelector");
             webhooks.put(WebhookMatcher.of(json), each.getFailurePolicy());

@@ -12,6 +12,8 @@ spec:
     expression: "'registry.example.com'"
   - name: allowed
     expression: variables.registries.split(',').map(r, r.trim()).filter(r, r != '')
+  - name: images
+    expression: $images
   validations:
   # An image without a registry comes from Docker Hub. A prefix with a path may be a whole repository.
   - require: >-
@@ -21,7 +23,8 @@ spec:
       (r.contains('/') && (image == r || image.startsWith(r + ':') || image.startsWith(r + '@')))))
     message: each image must come from an allowed registry
     messageExpression: "'each image must come from ' + variables.allowed.join(' or ')"
-    offender: "'container ' + it.name + ' with image ' + it.image"
+    forEach: variables.images
+    offender: "it.source + ' with image ' + it.image"
     values:
-    - it.name
+    - it.source
     - $repository

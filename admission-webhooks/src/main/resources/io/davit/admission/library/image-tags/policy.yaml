@@ -5,10 +5,14 @@ metadata:
   annotations:
     kubernetes.io/description: Images must have a version tag, so that all replicas run the same image and rollbacks work.
 spec:
+  variables:
+  - name: images
+    expression: $images
   validations:
   - require: it.image.contains('@') || (it.image.matches('(^|/)[^/:]+:[^/:]+$') && !it.image.endsWith(':latest'))
     message: each image must have a tag other than latest
-    offender: "'container ' + it.name + ' with image ' + it.image"
+    forEach: variables.images
+    offender: "it.source + ' with image ' + it.image"
     values:
-    - it.name
+    - it.source
     - $repository

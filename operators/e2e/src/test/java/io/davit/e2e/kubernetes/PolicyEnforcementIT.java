@@ -57,8 +57,8 @@ class PolicyEnforcementIT {
         assertThat(node.run("kubectl --namespace policies logs policies-davit-admission-webhooks-test"))
                 .contains("Policies are not being evaluated");
         awaitConditionReason("team-label", "WebhookUnavailable");
-        eventually(() -> assertThat(node.run("kubectl --namespace policies get events"))
-                .contains("WebhookUnavailable"));
+        eventually(() ->
+                assertThat(node.run("kubectl --namespace policies get events")).contains("WebhookUnavailable"));
         awaitRejection("failed calling webhook");
     }
 
@@ -111,10 +111,11 @@ class PolicyEnforcementIT {
         kubectl --namespace kube-flannel patch deployment network --patch '{"spec": {"template": {"metadata": {"labels": {"team": "a"}}}}}'
         """ + SCALE_COMMAND + 0);
         awaitNoReplica();
-        node.run("kubectl create deployment shop --image nginx:1.29 --dry-run=server 2>&1 | grep 'failed calling webhook'");
+        node.run(
+                "kubectl create deployment shop --image nginx:1.29 --dry-run=server 2>&1 | grep 'failed calling webhook'");
         node.run("kubectl --namespace kube-flannel scale deployment network --replicas 1");
-        eventually(() ->
-                assertThat(node.get("pods --namespace kube-flannel").path("items")).hasSize(1));
+        eventually(() -> assertThat(node.get("pods --namespace kube-flannel").path("items"))
+                .hasSize(1));
         node.run(SCALE_COMMAND + 1);
         node.run("kubectl delete pods --all --all-namespaces --force");
 
