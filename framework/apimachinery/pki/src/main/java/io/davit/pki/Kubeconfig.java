@@ -46,7 +46,7 @@ public record Kubeconfig(
 
     private KubeconfigFile content() {
         return new KubeconfigFile(
-                server, List.of(authority), tlsServerName, new KubeconfigFile.CertificateUser(user), namespace);
+                server, List.of(authority), tlsServerName, "", new KubeconfigFile.CertificateUser(user), namespace);
     }
 
     /** Returns the shell command that makes kubectl use the file. On Windows, it is a PowerShell command. */

@@ -1,5 +1,6 @@
 package io.davit.pki;
 
+import io.davit.model.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -14,9 +15,15 @@ import java.util.List;
  *
  * @param authorities the CA certificates; empty for the client's trust store
  * @param tlsServerName the name to request and verify instead of the URL's host; empty for none
+ * @param proxyUrl the proxy through which to reach the server; empty for none
  */
 public record KubeconfigFile(
-        URI server, List<X509Certificate> authorities, String tlsServerName, User user, String namespace) {
+        URI server,
+        List<X509Certificate> authorities,
+        String tlsServerName,
+        String proxyUrl,
+        User user,
+        String namespace) {
 
     private static final String ENTRY_NAME = "davit";
 
@@ -65,11 +72,11 @@ public record KubeconfigFile(
                 """.formatted(
                         ENTRY_NAME,
                         server,
-                        field("tls-server-name", tlsServerName),
+                        quotedField("tls-server-name", tlsServerName) + quotedField("proxy-url", proxyUrl),
                         field("certificate-authority-data", base64(Pem.certificates(authorities))),
                         userEntryName(),
                         credentialFields(),
-                        namespace);
+                        Json.quote(namespace));
     }
 
     private String credentialFields() {
@@ -85,10 +92,17 @@ public record KubeconfigFile(
         return value.isEmpty() ? "" : "\n    " + name + ": " + value;
     }
 
+    /** Without quotes, YAML reads a name such as {@code 2024} or {@code no} as a number or a boolean. */
+    private static String quotedField(String name, String value) {
+        return value.isEmpty() ? "" : field(name, Json.quote(value));
+    }
+
+    /** Names in other scripts get a suffix, or the file of one such user would pass for that of another. */
     private String userEntryName() {
         String name = user.name();
-        return ENTRY_NAME + "-"
-                + (name.equals(Keyring.ADMINISTRATOR) ? "admin" : name.replaceAll("[^A-Za-z0-9._@-]", "-"));
+        String plain = name.equals(Keyring.ADMINISTRATOR) ? "admin" : name.replaceAll("[^A-Za-z0-9._@-]", "-");
+        boolean ascii = StandardCharsets.US_ASCII.newEncoder().canEncode(name);
+        return ENTRY_NAME + "-" + plain + (ascii ? "" : "-" + Integer.toHexString(name.hashCode()));
     }
 
     /**

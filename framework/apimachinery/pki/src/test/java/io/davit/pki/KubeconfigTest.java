@@ -35,7 +35,8 @@ class KubeconfigTest {
         String text = kubeconfig.text();
 
         assertThat(text)
-                .contains("server: https://127.0.0.1:6443\n", "    namespace: default\n", "current-context: davit\n");
+                .contains(
+                        "server: https://127.0.0.1:6443\n", "    namespace: \"default\"\n", "current-context: davit\n");
         assertThat(decodeEmbeddedData(text, "certificate-authority-data"))
                 .isEqualTo(Pem.certificates(List.of(KEYRING.authority())));
         assertThat(decodeEmbeddedData(text, "client-certificate-data"))

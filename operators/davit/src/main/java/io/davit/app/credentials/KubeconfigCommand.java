@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
             "",
             "For example: davit kubeconfig --user jane --role edit --namespace shop",
             "A user's certificate cannot be revoked: to withdraw access, delete the role binding.",
+            "The permissions of its groups remain until it expires.",
             "To revoke the tokens of a service account, delete the account."
         },
         mixinStandardHelpOptions = true)
@@ -127,8 +128,8 @@ public final class KubeconfigCommand implements Callable<Integer> {
                             ? IssuedCredentials.of(localCa.issue(name, memberships))
                             : new CredentialRequests(api, validity).issue(grantee));
             if (grant != null) {
-                grant.grantTo(api, grantee);
-                print(grantee.userName() + " " + grant.describe());
+                String binding = grant.grantTo(api, grantee);
+                print(grantee.userName() + " " + grant.describe(binding));
             }
         }
         return ExitCode.OK;
@@ -208,14 +209,19 @@ public final class KubeconfigCommand implements Callable<Integer> {
         Path file = outputFile == null
                 ? Path.of(grantee.name().replaceAll("[^A-Za-z0-9._@-]", "-") + ".kubeconfig")
                 : outputFile;
+        URI proxy = cluster.proxyUrl();
         new KubeconfigFile(
                         serverUrl == null ? cluster.server() : serverUrl,
                         cluster.caCertificates(),
                         cluster.tlsServerName(),
+                        proxy == null ? "" : proxy.getScheme() + "://" + proxy.getHost() + ":" + proxy.getPort(),
                         credentials.user(),
                         namespace == null ? "default" : namespace)
                 .writeTo(file);
         print("Wrote " + file + " for " + grantee.userName() + ", valid until " + credentials.expiry());
+        if (proxy != null && proxy.getRawUserInfo() != null) {
+            print("Its proxy-url omits your own user name and password for the proxy.");
+        }
         print(Kubeconfig.export(file.toAbsolutePath().normalize()));
     }
 

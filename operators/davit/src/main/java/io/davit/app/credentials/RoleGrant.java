@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Grants an existing role to a user or a service account through a dedicated binding.
+ * Grants an existing role to a user or a service account through a dedicated binding. It never changes an existing
+ * binding, which others may depend on.
  *
  * @param namespace the binding's namespace; null for a cluster-wide binding
  */
@@ -34,34 +35,63 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
                 + "\" nor a Role with that name in namespace \"" + namespace + "\" on " + serverUrl(api));
     }
 
-    void grantTo(RawApiClient api, Grantee grantee) {
-        String user = grantee.userName();
-        String binding = namespace == null ? "ClusterRoleBinding" : "RoleBinding";
-        ObjectNode object =
-                Json.object().put("apiVersion", RBAC_API_GROUP + "/v1").put("kind", binding);
-        object.putObject("metadata").put("name", bindingName(user));
-        object.putObject("roleRef")
-                .put("apiGroup", RBAC_API_GROUP)
-                .put("kind", kind)
-                .put("name", name);
-        ObjectNode subject = object.putArray("subjects").addObject().put("name", grantee.name());
-        switch (grantee) {
-            case Grantee.User _ -> subject.put("apiGroup", RBAC_API_GROUP).put("kind", "User");
-            case Grantee.ServiceAccount account ->
-                subject.put("kind", "ServiceAccount").put("namespace", account.namespace());
-        }
+    /** Returns the name of the binding. A name that is taken by a binding with another effect gets a number. */
+    String grantTo(RawApiClient api, Grantee grantee) {
         String path =
-                namespace == null ? RBAC_API_PATH + "clusterrolebindings/" : namespacePath(namespace) + "rolebindings/";
-        RawApiClient.ApiResponse response = api.apply(path + encodePathSegment(bindingName(user)), object);
-        if (response.code() >= 300) {
-            throw new CommandException("cannot create the role binding: " + response.message());
+                namespace == null ? RBAC_API_PATH + "clusterrolebindings" : namespacePath(namespace) + "rolebindings";
+        for (int number = 1; ; number++) {
+            String binding = bindingName(grantee.userName()) + (number == 1 ? "" : "-" + number);
+            RawApiClient.ApiResponse response = api.create(path, toBinding(binding, grantee));
+            if (response.code() < 300) {
+                return binding;
+            }
+            if (response.code() == 409) {
+                response = api.get(path + "/" + encodePathSegment(binding));
+            }
+            if (!response.isOk()) {
+                throw new CommandException("cannot create the role binding " + binding + ": " + response.message());
+            }
+            if (grants(response.body(), grantee)) {
+                return binding;
+            }
         }
     }
 
+    private boolean grants(ObjectNode binding, Grantee grantee) {
+        return binding.path("roleRef").equals(roleRef())
+                && binding.path("subjects").valueStream().anyMatch(subject(grantee)::equals);
+    }
+
+    private ObjectNode toBinding(String bindingName, Grantee grantee) {
+        ObjectNode binding =
+                Json.object().put("apiVersion", RBAC_API_GROUP + "/v1").put("kind", bindingKind());
+        binding.putObject("metadata").put("name", bindingName);
+        binding.putArray("subjects").add(subject(grantee));
+        return binding.set("roleRef", roleRef());
+    }
+
+    private ObjectNode roleRef() {
+        return Json.object().put("apiGroup", RBAC_API_GROUP).put("kind", kind).put("name", name);
+    }
+
+    private static ObjectNode subject(Grantee grantee) {
+        ObjectNode subject = Json.object().put("name", grantee.name());
+        return switch (grantee) {
+            case Grantee.User _ -> subject.put("apiGroup", RBAC_API_GROUP).put("kind", "User");
+            case Grantee.ServiceAccount account ->
+                subject.put("kind", "ServiceAccount").put("namespace", account.namespace());
+        };
+    }
+
+    private String bindingKind() {
+        return namespace == null ? "ClusterRoleBinding" : "RoleBinding";
+    }
+
     /** Describes the grant, as a sentence fragment that follows the user name. */
-    String describe() {
+    String describe(String binding) {
         return "is bound to " + kind + " \"" + name + "\" "
-                + (namespace == null ? "cluster-wide" : "in namespace \"" + namespace + "\"");
+                + (namespace == null ? "cluster-wide" : "in namespace \"" + namespace + "\"")
+                + " by " + bindingKind() + " \"" + binding + "\"";
     }
 
     /**

@@ -12,6 +12,9 @@ import io.davit.app.server.ServerAddresses;
 import io.davit.await.Await;
 import io.davit.controllers.ControlPlane;
 import io.davit.storage.compaction.CompactionSchedule;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
+import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
+import io.fabric8.kubernetes.api.model.rbac.Subject;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
@@ -34,6 +37,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KubeconfigCommandTest {
@@ -84,6 +88,96 @@ class KubeconfigCommandTest {
         assertThat(runKubeconfigCommand("--user", "jane", "--role", "cluster-admin", "--namespace", "default"))
                 .as("again: " + output)
                 .isZero();
+    }
+
+    @Test
+    void leavesAnExistingBindingOfTheSameNameAlone() {
+        try (KubernetesClient client = administrator()) {
+            RoleBinding others = client.resource(new RoleBindingBuilder()
+                            .withNewMetadata()
+                            .withNamespace("default")
+                            .withName("release-edit")
+                            .endMetadata()
+                            .withNewRoleRef("rbac.authorization.k8s.io", "ClusterRole", "edit")
+                            .addNewSubject("rbac.authorization.k8s.io", "Group", "oncall", null)
+                            .build())
+                    .create();
+
+            for (int run = 0; run < 2; run++) {
+                assertThat(runKubeconfigCommand("--user", "release", "--role", "edit", "-n", "default"))
+                        .as(output)
+                        .isZero();
+                assertThat(output).contains("by RoleBinding \"release-edit-2\"");
+            }
+
+            assertThat(client.resource(others).get()).isEqualTo(others);
+            assertThat(client.rbac()
+                            .roleBindings()
+                            .inNamespace("default")
+                            .withName("release-edit-2")
+                            .require()
+                            .getSubjects())
+                    .extracting(Subject::getName)
+                    .containsExactly("release");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2024", "no", "null", "1e3"})
+    void quotesANamespaceThatYamlWouldNotReadAsAString(String namespace) {
+        assertThat(runKubeconfigCommand("--user", namespace, "-n", namespace))
+                .as(output)
+                .isZero();
+
+        assertThat(outputFile()).content().contains("namespace: \"" + namespace + "\"");
+        assertThat(ClientConfig.read(outputFile()).namespace()).isEqualTo(namespace);
+    }
+
+    @Test
+    void keepsTheFileOfAnotherUserWhoseNameHasNoLatinLetters() {
+        assertThat(runKubeconfigCommand("--user", "张三")).as(output).isZero();
+        String data = temp.resolve("data").toString();
+
+        assertThat(runDavit(
+                        "kubeconfig",
+                        "--data",
+                        data,
+                        "--user",
+                        "李四",
+                        "--out",
+                        outputFile().toString()))
+                .isOne();
+        assertThat(runDavit(
+                        "kubeconfig",
+                        "--data",
+                        data,
+                        "--user",
+                        "张三",
+                        "--out",
+                        outputFile().toString()))
+                .as(output)
+                .isZero();
+    }
+
+    @Test
+    void keepsTheProxyWithoutItsPassword() throws IOException {
+        Path proxied = Files.writeString(
+                temp.resolve("proxied"),
+                Files.readString(temp.resolve("data/kubeconfig"))
+                        .replace("    server:", "    proxy-url: http://me:secret@127.0.0.1:3128\n    server:"));
+
+        assertThat(runKubeconfigCommand("--user", "remote", "--kubeconfig", proxied.toString()))
+                .as(output)
+                .isZero();
+
+        assertThat(ClientConfig.read(outputFile()).proxyUrl()).hasToString("http://127.0.0.1:3128");
+        assertThat(output).contains("omits your own").doesNotContain("secret");
+    }
+
+    private KubernetesClient administrator() {
+        return new KubernetesClientBuilder()
+                .withConfig(ClientConfig.read(temp.resolve("data/kubeconfig")).toFabric8Config())
+                .build();
     }
 
     @Test
