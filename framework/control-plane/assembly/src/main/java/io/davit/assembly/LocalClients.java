@@ -6,7 +6,6 @@ import io.davit.operator.runtime.connection.LocalClientFactory;
 import io.davit.pki.Pem;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
-import io.fabric8.kubernetes.client.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -30,7 +29,7 @@ public final class LocalClients {
                         .build());
     }
 
-    public static HttpClient.Factory factory(DavitServer server, Config config) {
+    public static LocalClientFactory factory(DavitServer server, Config config) {
         return new LocalClientFactory(ServerInternals.of(server).localCalls(), withTlsServerName(server, config));
     }
 

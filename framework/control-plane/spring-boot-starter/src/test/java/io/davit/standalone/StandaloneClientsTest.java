@@ -117,6 +117,46 @@ class StandaloneClientsTest {
     }
 
     @Test
+    void repeatsNoWriteAfterAServerError() {
+        KubernetesClient administrator = clients.forAdministrator();
+        administrator.resourceList("""
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: RoleBinding
+                metadata: {name: jane, namespace: kube-public}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+                subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: "app:jane"}]
+                ---
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingWebhookConfiguration
+                metadata: {name: broken}
+                webhooks:
+                - name: broken.example.com
+                  clientConfig: {service: {namespace: default, name: missing}}
+                  rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]
+                  objectSelector: {matchLabels: {broken: "true"}}
+                  sideEffects: None
+                  admissionReviewVersions: [v1]
+                """).create();
+        String order =
+                "{apiVersion: v1, kind: ConfigMap, metadata: {generateName: a-, namespace: kube-public, labels: {broken: 'true'}}}";
+        eventually(() -> assertThatThrownBy(
+                        () -> administrator.resource("---\n" + order).dryRun().create())
+                .hasMessageContaining("failed calling webhook"));
+        KubernetesClient jane = clients.forUser(JANE);
+
+        assertThatThrownBy(() -> jane.resource("---\n" + order).create())
+                .hasMessageContaining("failed calling webhook");
+
+        jane.configMaps().inNamespace("kube-public").withName("end").get();
+        eventually(() -> assertThat(Files.readAllLines(temp.resolve("audit.log")).stream()
+                        .map(Json::parse)
+                        .filter(event -> event.path("stage").asString("").equals("ResponseComplete")
+                                && event.at("/objectRef/namespace").asString("").equals("kube-public"))
+                        .map(event -> event.path("verb").asString("")))
+                .containsExactlyInAnyOrder("create", "get"));
+    }
+
+    @Test
     void aClientKeepsTheUserWhoWasCurrent() {
         KubernetesClient client;
         SecurityContextHolder.getContext().setAuthentication(JANE);

@@ -62,7 +62,9 @@ final class InProcessClients implements StandaloneClients {
     private KubernetesClient clientFor(Caller caller) {
         DavitServer running = server.get();
         Config config = LocalClients.config(running, tokens.issue(caller), "default");
-        return Connections.clientBuilder(config, json, LocalClients.factory(running, config))
+        // fabric8 would repeat a write that has failed after its commit, and keep a user waiting for minutes.
+        return Connections.clientBuilder(
+                        config, json, LocalClients.factory(running, config).withoutRetries())
                 .build();
     }
 }

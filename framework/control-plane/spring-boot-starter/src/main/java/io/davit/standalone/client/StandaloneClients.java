@@ -13,6 +13,8 @@ import org.springframework.security.core.Authentication;
  * <p>Each call returns a new client, which keeps its user on any thread. It needs to be closed only if it has opened a watch or a
  * stream. Its methods block, so call them on a scheduler such as {@code Schedulers.boundedElastic()} in a WebFlux application.
  *
+ * <p>A client repeats no request. A write that fails with a server error or a timeout may still have taken effect.
+ *
  * <p>The bean also exists if the application uses a cluster, as in an {@code @OperatorTest}. Its methods then throw {@link
  * IllegalStateException}.
  */
@@ -20,7 +22,8 @@ public interface StandaloneClients {
 
     /**
      * Returns a client for a user of Spring Security. {@code jane} with the authority {@code ROLE_DEV} is the user {@code app:jane}
-     * in the group {@code app:ROLE_DEV}, unless {@code davit.server.authentication-manager.prefix} has another prefix.
+     * in the group {@code app:ROLE_DEV}, unless {@code davit.server.authentication-manager.prefix} has another prefix. The
+     * name of a user from OAuth 2.0, OIDC or SAML includes the identity provider, as in {@code app:github#1234}.
      *
      * @throws AuthenticationCredentialsNotFoundException if the user is null or anonymous, or has not been authenticated
      * @throws AccessDeniedException if the user's name is empty, or would start with {@code system:}

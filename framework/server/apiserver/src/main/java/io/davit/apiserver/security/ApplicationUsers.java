@@ -14,6 +14,9 @@ import org.springframework.security.core.authority.FactorGrantedAuthority;
  * Maps Spring Security's users to those of Kubernetes: the name becomes the username, and the authorities become the groups.
  * Whatever the prefix, the result has no name that Kubernetes reserves, because users may choose their own names.
  *
+ * <p>A name is unique only within its identity provider, so it follows the provider and a {@code #}, as with kube-apiserver's
+ * OIDC flags. The application's own users have no provider, and need the separator only if their name contains one.
+ *
  * @param prefix prepended to usernames and groups
  */
 public record ApplicationUsers(String prefix) {
@@ -29,7 +32,8 @@ public record ApplicationUsers(String prefix) {
     /** Returns nothing for a user who has not signed in, or whose name is empty or reserved. Omits reserved groups. */
     public Optional<Caller> toCaller(Authentication user) {
         String name = Objects.requireNonNullElse(user.getName(), "");
-        if (!isSignedIn(user) || name.isEmpty() || (prefix + name).startsWith(RESERVED_PREFIX)) {
+        String username = prefix + qualify(IdentityProviders.of(user), name);
+        if (!isSignedIn(user) || name.isEmpty() || username.startsWith(RESERVED_PREFIX)) {
             return Optional.empty();
         }
         // A factor, such as FACTOR_PASSWORD, states how the user was authenticated, not who the user is.
@@ -40,6 +44,12 @@ public record ApplicationUsers(String prefix) {
                 .map(authority -> prefix + authority)
                 .filter(group -> !group.startsWith(RESERVED_PREFIX))
                 .toArray(String[]::new);
-        return Optional.of(Caller.of(prefix + name, groups));
+        return Optional.of(Caller.of(username, groups));
+    }
+
+    private static String qualify(String provider, String name) {
+        return provider.isEmpty() && !name.contains("#")
+                ? name
+                : provider.replace("%", "%25").replace("#", "%23") + "#" + name;
     }
 }
