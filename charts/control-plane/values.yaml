@@ -80,8 +80,8 @@ podSecurityContext:
   runAsNonRoot: true
   # The ID 1000 is omitted with global.assignedUIDs.
   runAsUser: 1000
+  # With fsGroupChangePolicy OnRootMismatch, another runAsUser could not read the private files.
   fsGroup: 1000
-  fsGroupChangePolicy: OnRootMismatch
   seccompProfile:
     type: RuntimeDefault
 securityContext:

@@ -138,7 +138,6 @@ spec:
       enableServiceLinks: false
       securityContext:
         fsGroup: 1000
-        fsGroupChangePolicy: OnRootMismatch
         runAsNonRoot: true
         runAsUser: 1000
         seccompProfile:

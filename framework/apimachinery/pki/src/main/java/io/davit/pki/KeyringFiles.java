@@ -1,5 +1,6 @@
 package io.davit.pki;
 
+import io.davit.model.internal.PrivateDirectories;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -54,6 +55,11 @@ final class KeyringFiles {
 
     Keyring.CertificateSet open(HostNames hosts) {
         Keyring.CertificateSet opened = loadOrCreate(hosts);
+        try {
+            PrivateDirectories.restrict(directory);
+        } catch (IOException e) {
+            throw new PkiException("cannot make " + directory + " private: " + PrivateFiles.describe(e), e);
+        }
         modifiedTimes = readModifiedTimes();
         return opened;
     }

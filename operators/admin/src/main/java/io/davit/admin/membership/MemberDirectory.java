@@ -1,6 +1,7 @@
 package io.davit.admin.membership;
 
 import io.davit.admin.client.ClientConfig;
+import io.davit.model.internal.PrivateDirectories;
 import io.davit.pki.CertificateDirectory;
 import io.davit.pki.CommonFiles;
 import io.davit.pki.HostNames;
@@ -63,7 +64,7 @@ public record MemberDirectory(Path data) {
     /** Records that the embedded store still has to be imported into the cluster. */
     void markImportPending() {
         try {
-            Files.createDirectories(etcdDirectory());
+            PrivateDirectories.createIfAbsent(etcdDirectory());
             Files.writeString(importMarkerFile(), "");
         } catch (IOException e) {
             throw new ClusterException("cannot write " + importMarkerFile() + ": " + e.getMessage(), e);

@@ -2,6 +2,7 @@ package io.davit.admin.membership;
 
 import io.davit.model.error.ApiException;
 import io.davit.model.internal.AtomicFiles;
+import io.davit.model.internal.PrivateDirectories;
 import io.davit.model.json.Json;
 import java.io.IOException;
 import java.net.URI;
@@ -56,7 +57,7 @@ record MemberFile(String name, URI peerUrl, URI clientUrl, List<URI> otherMember
         Path file = etcdDirectory.resolve(FILE_NAME);
         Path prepared = etcdDirectory.resolve(FILE_NAME + ".new");
         try {
-            Files.createDirectories(etcdDirectory);
+            PrivateDirectories.createIfAbsent(etcdDirectory);
             AtomicFiles.replace(file, prepared, path -> Files.writeString(path, content.toPrettyString() + "\n"));
         } catch (IOException e) {
             throw new ClusterException("cannot write " + file + ": " + e.getMessage(), e);

@@ -10,6 +10,7 @@ import io.davit.etcdfile.EtcdDatabase;
 import io.davit.etcdfile.LatestWrites;
 import io.davit.etcdfile.RevisionKey;
 import io.davit.model.file.PortableFiles;
+import io.davit.model.internal.PrivateDirectories;
 import io.davit.model.json.Json;
 import io.davit.storage.Archive;
 import io.etcd.jetcd.api.KeyValue;
@@ -92,7 +93,7 @@ public final class DataDirectoryWriter {
                                         name, String.join(", ", cluster.peers().keySet()))));
         requireEmpty(directory);
         Path memberDirectory = directory.resolve(MEMBER_DIRECTORY);
-        Files.createDirectories(directory);
+        PrivateDirectories.createIfAbsent(directory);
         Path part = Files.createTempDirectory(
                 directory, MEMBER_DIRECTORY + ".part", PortableFiles.ownerOnlyDirectory(directory));
         try {

@@ -1,5 +1,6 @@
 package io.davit.apiserver.files;
 
+import io.davit.model.internal.PrivateDirectories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -42,7 +43,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Opens the directory, creating it if necessary.
+     * Opens the directory, creating it if necessary, and makes it private to this user.
      *
      * @param optionName the flag or property that specified it, for error messages
      * @throws UnusableFileException if it is in use, or is not a Davit data directory
@@ -50,8 +51,9 @@ public final class DataDirectory implements AutoCloseable {
     public static DataDirectory open(Path requested, String optionName) {
         Path path = requested.toAbsolutePath().normalize();
         try {
-            Files.createDirectories(path);
+            PrivateDirectories.createIfAbsent(path);
             requireEmptyOrDataDirectory(path, optionName);
+            PrivateDirectories.restrict(path);
             return new DataDirectory(path, lock(path, optionName));
         } catch (IOException e) {
             throw new UnusableFileException("cannot use the data directory " + path + ": " + describeError(e), e);

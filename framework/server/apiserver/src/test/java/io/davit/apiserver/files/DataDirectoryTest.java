@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +24,26 @@ class DataDirectoryTest {
             assertThat(directory.storeDirectory()).isEqualTo(tempDir.resolve("a/b/store"));
         }
         assertThat(tempDir.resolve("a/b")).isDirectory();
+    }
+
+    @Test
+    void makesItsOwnDirectoryPrivateAndLeavesAnotherAlone() throws IOException {
+        Set<PosixFilePermission> open = PosixFilePermissions.fromString("rwxr-xr-x");
+        Path existing = tempDir.resolve("existing");
+        Path foreign = tempDir.resolve("foreign");
+        Files.createDirectories(existing.resolve("store"));
+        Files.createDirectories(foreign.resolve("photos"));
+        for (Path each : List.of(existing, foreign)) {
+            Files.setPosixFilePermissions(each, open);
+        }
+
+        for (Path each : List.of(existing, tempDir.resolve("new"))) {
+            DataDirectory.open(each, "--data").close();
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(each)))
+                    .isEqualTo("rwx------");
+        }
+        assertThatThrownBy(() -> DataDirectory.open(foreign, "--data")).isInstanceOf(UnusableFileException.class);
+        assertThat(Files.getPosixFilePermissions(foreign)).isEqualTo(open);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.davit.storage.memory;
 
+import io.davit.model.file.PortableFiles;
 import io.davit.storage.Change;
 import io.davit.storage.Entry;
 import io.davit.storage.StoreException;
@@ -30,7 +31,8 @@ public final class CheckpointWriter implements AutoCloseable {
     public CheckpointWriter(Path directory, long revision, long compactedRevision) {
         this.directory = directory;
         try {
-            Path file = Files.createDirectory(directory).resolve(MemoryCheckpoint.FILE_NAME);
+            Path file = Files.createDirectory(directory, PortableFiles.ownerOnlyDirectory(directory))
+                    .resolve(MemoryCheckpoint.FILE_NAME);
             out = new DataOutputStream(
                     new CheckedOutputStream(new BufferedOutputStream(Files.newOutputStream(file)), checksum));
             out.writeInt(MemoryCheckpoint.FORMAT_VERSION);

@@ -2,6 +2,7 @@ package io.davit.storage.embedded;
 
 import io.davit.model.file.PortableFiles;
 import io.davit.model.internal.AtomicFiles;
+import io.davit.model.internal.PrivateDirectories;
 import io.davit.storage.Archive;
 import io.davit.storage.StoreException;
 import java.io.IOException;
@@ -52,7 +53,7 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Creates the directory if it is missing, and locks it.
+     * Creates the directory if it is missing, makes it private to this user, and locks it.
      *
      * @throws StoreException if it cannot be created or written to, belongs to another program, has a newer format, or
      *     is in use
@@ -65,6 +66,7 @@ final class DataDirectory implements AutoCloseable {
         FileChannel lock = null;
         try {
             rejectNonDavitDirectory(path);
+            PrivateDirectories.restrict(path);
             lock = FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             FileLock held = lock.tryLock();
             if (held == null) {
@@ -142,7 +144,7 @@ final class DataDirectory implements AutoCloseable {
 
     private static Path ensureExists(Path directory) {
         try {
-            Files.createDirectories(directory);
+            PrivateDirectories.createIfAbsent(directory);
             return directory.toRealPath();
         } catch (FileAlreadyExistsException e) {
             throw new StoreException("cannot use " + directory + " for data: it is a file; specify a directory", e);

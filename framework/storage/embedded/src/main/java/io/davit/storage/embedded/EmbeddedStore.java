@@ -1,5 +1,6 @@
 package io.davit.storage.embedded;
 
+import io.davit.model.file.PortableFiles;
 import io.davit.storage.Archive;
 import io.davit.storage.CheckpointStore;
 import io.davit.storage.CompactedException;
@@ -303,7 +304,7 @@ public final class EmbeddedStore implements Store, CheckpointStore {
         requireOpen();
         try {
             long revision = revisions.visibleRevision;
-            Files.createDirectory(checkpointDirectory);
+            Files.createDirectory(checkpointDirectory, PortableFiles.ownerOnlyDirectory(checkpointDirectory));
             rocks.checkpoint(checkpointDirectory.resolve("db"));
             DurabilityMarker.create(checkpointDirectory.resolve("newest"), revision);
             DataDirectory.markInitialized(checkpointDirectory);

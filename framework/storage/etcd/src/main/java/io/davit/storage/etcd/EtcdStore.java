@@ -1,5 +1,6 @@
 package io.davit.storage.etcd;
 
+import io.davit.model.file.PortableFiles;
 import io.davit.storage.Change;
 import io.davit.storage.CompactedException;
 import io.davit.storage.Entry;
@@ -288,7 +289,8 @@ public final class EtcdStore implements Store, SharedStore {
         // The member that serves the snapshot must have applied all acknowledged writes.
         fetchLatestRevision();
         try {
-            Path file = Files.createDirectory(directory).resolve(SNAPSHOT);
+            Path file = Files.createDirectory(directory, PortableFiles.ownerOnlyDirectory(directory))
+                    .resolve(SNAPSHOT);
             var responses =
                     etcdClient.stream(MaintenanceGrpc.getSnapshotMethod(), SnapshotRequest.getDefaultInstance());
             SnapshotDownload.save(responses, file, unused -> {}, unused -> {});

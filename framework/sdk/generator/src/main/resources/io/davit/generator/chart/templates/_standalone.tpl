@@ -58,11 +58,11 @@ DAVIT_SERVER_ETCD_SERVERS: {value: ""}
 {{- end }}
 {{- end }}
 
-{{- /* Replaces davit.pod. A new volume belongs to root unless the pod has an fsGroup. */}}
+{{- /* Replaces davit.pod. A new volume belongs to root unless the pod has an fsGroup. With OnRootMismatch, another UID could not read the private files. */}}
 {{- define "davit.standalone.pod" -}}
 {{- $context := .Values.podSecurityContext | default dict }}
 {{- if eq .Values.standalone.store "embedded" }}
-{{- $context = mergeOverwrite (dict "fsGroup" 1000 "fsGroupChangePolicy" "OnRootMismatch") $context }}
+{{- $context = mergeOverwrite (dict "fsGroup" 1000) $context }}
 {{- end }}
 {{- $values := set (omit .Values "podSecurityContext") "podSecurityContext" $context -}}
 automountServiceAccountToken: {{ .Values.standalone.automountServiceAccountToken }}
