@@ -13,6 +13,11 @@
 {{ include "davit.name" . }}-policies{{ with .Values.policies.files }}-{{ toJson . | sha256sum | trunc 10 }}{{ end }}
 {{- end }}
 
+{{- /* Earlier releases have failClosed beside a default of Ignore, and an upgrade that reuses their values must not fail open. */}}
+{{- define "davit.failurePolicy" -}}
+{{ empty .Values.failClosed | ternary .Values.failurePolicy "Fail" }}
+{{- end }}
+
 {{- /* The install notes on enforcement, which a parent chart also shows. */}}
 {{- define "davit.enforcementNotes" -}}
 {{- if .Values.webhooks.enabled }}
@@ -20,18 +25,12 @@
 To verify that the API server calls the policy webhooks:
 
   helm test {{ .Release.Name }} --namespace {{ .Release.Namespace }}
-{{ if .Values.failClosed }}
-Policies fail closed: while no replica responds, writes that a Deny policy could reject are rejected. To admit them until a replica responds again:
+{{ if eq (include "davit.failurePolicy" .) "Fail" }}
+While no replica responds, writes that match a Deny policy or a mutating policy are rejected, unless its failurePolicy is Ignore. To admit them until a replica responds again:
 
   kubectl patch mutatingwebhookconfiguration,validatingwebhookconfiguration {{ include "davit.clusterName" . }} --type merge --patch '{"webhooks": null}'
 {{- else }}
-Policies fail open. For security policies, set failClosed=true.
-{{- if eq .Values.failurePolicy "Ignore" }}
-While no replica responds, writes are admitted unchecked.
-{{- end }}
-{{- if .Values.watchdog.enabled }}
-The watchdog unregisters the webhooks if no replica responds for {{ .Values.watchdog.patience }}, even with failurePolicy Fail.
-{{- end }}
+While no replica responds, all writes are admitted unchecked. To let each policy decide, set failurePolicy=Fail.
 {{- end }}
 {{- end }}
 {{- end }}

@@ -56,11 +56,9 @@ crds:
   # Names of CRDs to omit, because something else installs them.
   exclude: []
 
-# What happens to a write while the webhook is unreachable: Ignore admits it; Fail rejects it until the watchdog unregisters the webhook.
-failurePolicy: Ignore
-# Never admit a write unchecked that a Deny policy could reject. Recommended for security policies. Implies failurePolicy Fail and no watchdog.
-failClosed: false
-# Namespaces to exempt, in addition to kube-system, kube-node-lease and the release's own. Add those of the CNI plugin and anything else that pods need to start.
+# What happens to a write while no replica responds. Fail leaves that to the failurePolicy of each policy that denies or mutates. Ignore admits every write.
+failurePolicy: Fail
+# Namespaces to exempt, in addition to kube-system, kube-node-lease and the release's own. Add those of anything that pods need in order to start.
 excludedNamespaces: []
 
 # Periodically evaluates existing objects. Each replica keeps its reports in memory.
@@ -71,19 +69,6 @@ scan:
   maxResults: 10000
   # Also store the results as PolicyReports: one per namespace, with one result per workload and policy.
   policyReports: false
-
-# Unregisters the webhooks if the API server cannot reach them for longer than patience. Policies are then not enforced, even with failurePolicy Fail.
-watchdog:
-  enabled: true
-  patience: 30s
-  # Lets the watchdog start while the pod network is down. Defaults to true only with failurePolicy Fail.
-  hostNetwork: null
-  resources:
-    requests:
-      cpu: 10m
-      memory: 128Mi
-    limits:
-      memory: 256Mi
 
 webhooks:
   # Set to false to run only the scan.

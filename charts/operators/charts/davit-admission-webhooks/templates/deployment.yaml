@@ -7,7 +7,7 @@
 {{- end }}
 {{- end }}
 {{- $admission := dict "action" .Values.policies.action "ready" .Values.policies.ready "parameters" .Values.policies.parameters
-  "directory" "/etc/davit/policies" "failure-policy" (empty .Values.failClosed | ternary .Values.failurePolicy "Fail") "scan" .Values.scan
+  "directory" "/etc/davit/policies" "failure-policy" (include "davit.failurePolicy" .) "scan" .Values.scan
   "resources" (not (empty (include "davit.policyResources" .))) "allow-existing-violations" (.Values.policies.allowExistingViolations | default false) }}
 {{- $webhook := dict "enabled" $webhooks.enabled "name" (include "davit.clusterName" .) "service" (printf "%s-webhook" $name) "port" $webhooks.port
   "interval" "10s" "excluded-namespaces" .Values.excludedNamespaces "watchdog" true }}

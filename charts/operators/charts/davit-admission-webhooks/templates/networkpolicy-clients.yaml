@@ -1,4 +1,4 @@
-{{- /* The watchdog and the test pod call the API server, and accept no connections. */}}
+{{- /* The test pod calls the API server, and accepts no connections. */}}
 {{- if (.Values.networkPolicy).enabled }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -13,7 +13,7 @@ spec:
     matchExpressions:
     - key: app.kubernetes.io/name
       operator: In
-      values: [{{ .Chart.Name }}-watchdog, {{ .Chart.Name }}-test]
+      values: [{{ .Chart.Name }}-test]
   policyTypes: [Ingress, Egress]
   egress: {{- include "davit.egressRules" . | nindent 2 }}
 {{- end }}

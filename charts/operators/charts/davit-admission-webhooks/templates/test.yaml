@@ -21,7 +21,7 @@ spec:
     env:
     - name: JAVA_TOOL_OPTIONS
       value: -XX:MaxRAMPercentage=35 -XX:+UseSerialGC -XX:TieredStopAtLevel=1
-    resources: {{- toYaml .Values.watchdog.resources | nindent 6 }}
+    resources: {{- toYaml .Values.resources | nindent 6 }}
     volumeMounts:
     - name: tmp
       mountPath: /tmp

@@ -6,15 +6,8 @@
     labels: {severity: critical, namespace: "${releaseNamespace}"}
     annotations:
       runbook_url: ${guide}/policy-enforcement.md#verify-enforcement
-      summary: Admission policies are not being enforced.
+      summary: Admission policies are not being evaluated, so writes are rejected or admitted unchecked.
       description: No replica is running, or the API server cannot reach any. See the replicas' logs for the API server's error.
-  - alert: AdmissionWebhooksUnregisteredByWatchdog
-    expr: time() - max(davit_admission_unregistered_timestamp_seconds) < 3600
-    labels: {severity: critical, namespace: "${releaseNamespace}"}
-    annotations:
-      runbook_url: ${guide}/policy-enforcement.md#fail-closed
-      summary: The watchdog unregistered the webhooks within the last hour, so writes were admitted unchecked.
-      description: See the Event WebhooksUnregistered for the cause, and the policy reports for violations.
   - alert: AdmissionPolicyNotReady
     expr: max(davit_admission_resources_not_ready) > 0
     for: 15m
