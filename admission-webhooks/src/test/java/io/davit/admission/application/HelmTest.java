@@ -217,7 +217,7 @@ class HelmTest {
         AdmissionTestCluster.await(
                 "the entry", () -> !cluster.dryRun(deployment).isOk());
 
-        installation.kill(replica);
+        installation.stop(replica);
         assertThat(cluster.dryRun(deployment).message()).contains("failed calling webhook");
     }
 

@@ -256,10 +256,10 @@ class ServiceTest {
                 "the event",
                 () -> AdmissionTestCluster.readAuditEvents(auditLog).stream()
                         .map(event -> event.path("annotations"))
-                        .anyMatch(notes -> notes.path("policies.admission.davit.io/validation_failure")
+                        .anyMatch(notes -> notes.path("open.policies.admission.davit.io/validation_failure")
                                         .asString("")
                                         .equals("[{\"policy\":\"kept\",\"message\":\"it should stay\"}]")
-                                && notes.path("policies.admission.davit.io/kept.who")
+                                && notes.path("open.policies.admission.davit.io/kept.who")
                                         .asString("")
                                         .equals("admin")));
     }

@@ -258,7 +258,7 @@ class ChartsTest {
     void installsUpgradesAndUninstallsOperatorsChart() throws Exception {
         String notes = runHelm("install davit " + OPERATORS_CHART + SCHEDULE_VALUES + " --wait --timeout 2m");
         assertThat(client.apps().deployments().inNamespace("strict").list().getItems())
-                .hasSize(5)
+                .hasSize(4)
                 .allMatch(each ->
                         each.getSpec().getReplicas().equals(each.getStatus().getReadyReplicas()));
 

@@ -30,6 +30,7 @@ class ApplicationUsersTest {
                 oauth2("a#b", "c"),
                 oidc("https://login.example.com", "1234"),
                 new Saml2AssertionAuthentication(
+                        "1234",
                         Saml2ResponseAssertion.withResponseValue("response")
                                 .nameId("1234")
                                 .build(),
