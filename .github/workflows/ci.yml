@@ -62,7 +62,7 @@ jobs:
         uses: actions/cache@v4
         with:
           path: ~/.cache/davit-ci/releases
-          key: release-${{ hashFiles('.ci/releases', '.ci/upgrades') }}
+          key: release-${{ hashFiles('.ci/releases', '.ci/upgrades', '.ci/rolling-upgrade') }}
       - name: Load the kernel module that Services need
         run: apt-get update -qq && apt-get install -y -qq kmod && modprobe br_netfilter
       - run: .ci/run ${{ inputs.full && format('--full {0}', matrix.stage) || '' }}
