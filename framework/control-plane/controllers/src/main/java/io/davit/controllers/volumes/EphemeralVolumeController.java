@@ -21,6 +21,8 @@ import io.fabric8.kubernetes.api.model.Volume;
  */
 public final class EphemeralVolumeController implements Controller {
 
+    private static final String PVC_INDEX = "ephemeral-claims";
+
     @Override
     public String name() {
         return "ephemeral-volume-controller";
@@ -33,7 +35,21 @@ public final class EphemeralVolumeController implements Controller {
                 pod -> pod.getSpec().getVolumes().stream().anyMatch(volume -> volume.getEphemeral() != null)
                         ? Key.of(pod)
                         : null);
-        Cache<PersistentVolumeClaim> claims = cluster.cache(PersistentVolumeClaim.class);
+        pods.addIndex(
+                PVC_INDEX,
+                pod -> pod.getSpec().getVolumes().stream()
+                        .filter(volume -> volume.getEphemeral() != null)
+                        .map(volume -> new Key(
+                                        pod.getMetadata().getNamespace(),
+                                        PodStates.pvcName(pod, volume).orElseThrow())
+                                .toString())
+                        .toList());
+        // A pod waits while another PVC has the name of its own, such as the PVC of its predecessor.
+        Cache<PersistentVolumeClaim> claims = cluster.watchAll(
+                PersistentVolumeClaim.class,
+                claim -> pods.find(PVC_INDEX, Key.of(claim).toString()).stream()
+                        .map(Key::of)
+                        .toList());
         ControllerClient controllerClient = new ControllerClient(cluster.api());
         return ControllerClient.requeueOnConflict(key -> {
             pods.get(key)

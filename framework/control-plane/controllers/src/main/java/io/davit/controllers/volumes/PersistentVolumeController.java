@@ -6,6 +6,7 @@ import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller;
+import io.davit.scheduler.predicates.PvcRules;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
@@ -19,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -119,10 +121,7 @@ public final class PersistentVolumeController implements Controller {
             ObjectReference reference = volume.getSpec().getClaimRef();
             String phase = "Available";
             if (reference != null && !VolumeMatcher.isEmpty(reference.getUid())) {
-                boolean present = claims.get(new Key(reference.getNamespace(), reference.getName()))
-                        .filter(claim -> VolumeMatcher.isBoundTo(volume, claim))
-                        .isPresent();
-                phase = present ? "Bound" : "Released";
+                phase = hasClaim(volume, reference) ? "Bound" : "Released";
             }
             if (volume.getStatus() == null || !phase.equals(volume.getStatus().getPhase())) {
                 controllerClient.replaceStatus(new PersistentVolumeBuilder(volume)
@@ -131,6 +130,25 @@ public final class PersistentVolumeController implements Controller {
                         .endStatus()
                         .build());
             }
+        }
+
+        /** Releasing a PV can delete its data, so the API server must confirm that a PVC outside the cache is gone. */
+        private boolean hasClaim(PersistentVolume volume, ObjectReference reference) {
+            Predicate<PersistentVolumeClaim> isOwner = claim -> PvcRules.isReservedFor(volume, claim);
+            if (claims.get(new Key(reference.getNamespace(), reference.getName()))
+                    .filter(isOwner)
+                    .isPresent()) {
+                return true;
+            }
+            boolean released = volume.getStatus() != null
+                    && "Released".equals(volume.getStatus().getPhase());
+            return !released
+                    && !VolumeMatcher.isEmpty(reference.getNamespace())
+                    && !VolumeMatcher.isEmpty(reference.getName())
+                    && cluster.api()
+                            .get(PersistentVolumeClaim.class, reference.getNamespace(), reference.getName())
+                            .filter(isOwner)
+                            .isPresent();
         }
 
         private void syncClaim(PersistentVolumeClaim claim) {
@@ -151,11 +169,11 @@ public final class PersistentVolumeController implements Controller {
                 }
                 return;
             }
-            Optional<String> mismatch = VolumeMatcher.isBoundTo(volume.get(), claim)
+            Optional<String> mismatch = PvcRules.isReservedFor(volume.get(), claim)
                     ? Optional.empty()
                     : VolumeMatcher.mismatchReason(claim, volume.get());
             boolean isBoundElsewhere =
-                    volume.get().getSpec().getClaimRef() != null && !VolumeMatcher.isBoundTo(volume.get(), claim);
+                    volume.get().getSpec().getClaimRef() != null && !PvcRules.isReservedFor(volume.get(), claim);
             if (isBoundElsewhere && isBindCompleted(claim)) {
                 markLost(
                         claim,

@@ -66,7 +66,7 @@ public final class PvcProtectionController implements Controller {
         return started.gateOnCacheSync(ControllerClient.requeueOnConflict(key -> {
             Optional<PersistentVolumeClaim> deleted =
                     claims.get(key).filter(claim -> Finalizers.isTerminatingWithFinalizer(claim, FINALIZER));
-            if (deleted.isPresent() && !used.contains(key)) {
+            if (deleted.isPresent() && !used.contains(deleted.get())) {
                 Finalizers.remove(cluster, deleted.get(), FINALIZER);
             }
             return Result.done();

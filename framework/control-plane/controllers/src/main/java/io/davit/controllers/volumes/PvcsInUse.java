@@ -1,14 +1,16 @@
 package io.davit.controllers.volumes;
 
 import io.davit.controllers.workloads.PodStates;
-import io.davit.operator.cache.Key;
 import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the PVCs that pods use.
@@ -21,29 +23,35 @@ final class PvcsInUse {
     private final Cluster cluster;
     private String cachedNamespace = "";
     private long listedAtNanos = System.nanoTime();
-    private Set<String> cachedPvcNames = Set.of();
+    private Set<Use> cachedUses = Set.of();
+
+    /** @param ownerUid the owner that the PVC must have to be the one in use; null for any */
+    private record Use(String pvcName, @Nullable String ownerUid) {}
 
     PvcsInUse(Cluster cluster) {
         this.cluster = cluster;
     }
 
-    boolean contains(Key claim) {
-        return pvcNamesInUse(Objects.requireNonNullElse(claim.namespace(), ""), System.nanoTime())
-                .contains(claim.name());
+    boolean contains(PersistentVolumeClaim claim) {
+        ObjectMeta meta = claim.getMetadata();
+        Set<Use> uses = usesIn(meta.getNamespace(), System.nanoTime());
+        return uses.contains(new Use(meta.getName(), null))
+                || meta.getOwnerReferences().stream()
+                        .anyMatch(owner -> uses.contains(new Use(meta.getName(), owner.getUid())));
     }
 
     /** Returns the PVCs in use in a namespace, as of this {@link System#nanoTime()} or later. */
-    private synchronized Set<String> pvcNamesInUse(String targetNamespace, long sinceNanos) {
+    private synchronized Set<Use> usesIn(String targetNamespace, long sinceNanos) {
         if (!targetNamespace.equals(cachedNamespace) || listedAtNanos - sinceNanos < 0) {
             long now = System.nanoTime();
-            cachedPvcNames = cluster.client().pods().inNamespace(targetNamespace).list().getItems().stream()
+            cachedUses = cluster.client().pods().inNamespace(targetNamespace).list().getItems().stream()
                     .filter(PvcsInUse::isScheduled)
-                    .flatMap(PvcsInUse::claimNames)
+                    .flatMap(PvcsInUse::uses)
                     .collect(Collectors.toSet());
             cachedNamespace = targetNamespace;
             listedAtNanos = now;
         }
-        return cachedPvcNames;
+        return cachedUses;
     }
 
     private static boolean isScheduled(Pod pod) {
@@ -54,10 +62,18 @@ final class PvcsInUse {
      * Returns the PVCs that a pod protects. A pod in foreground deletion waits for the PVCs of its ephemeral volumes,
      * so those must not wait for it.
      */
-    private static Stream<String> claimNames(Pod pod) {
+    private static Stream<Use> uses(Pod pod) {
         return pod.getSpec().getVolumes().stream()
                 .filter(volume -> volume.getEphemeral() == null || !isShutDown(pod))
-                .flatMap(volume -> PodStates.pvcName(pod, volume).stream());
+                .flatMap(volume ->
+                        PodStates.pvcName(pod, volume).map(name -> new Use(name, requiredOwner(pod, volume))).stream());
+    }
+
+    /** A pod cannot start while another PVC has the name of its ephemeral volume, so it must not protect that PVC. */
+    private static @Nullable String requiredOwner(Pod pod, Volume volume) {
+        return volume.getEphemeral() != null && "Pending".equals(pod.getStatus().getPhase())
+                ? pod.getMetadata().getUid()
+                : null;
     }
 
     /** Returns whether the pod is deleted and has no running containers, although a finalizer may still retain it. */

@@ -1,7 +1,7 @@
 package io.davit.controllers.volumes;
 
 import io.davit.operator.client.LabelSelectors;
-import io.fabric8.kubernetes.api.model.ObjectReference;
+import io.davit.scheduler.predicates.PvcRules;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -38,17 +38,9 @@ final class VolumeMatcher {
 
     /** Returns the PV whose {@code claimRef} refers to the PVC. */
     static Optional<PersistentVolume> findPrebound(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
-        return volumes.stream().filter(volume -> isBoundTo(volume, claim)).findFirst();
-    }
-
-    /** Returns whether the PV's {@code claimRef} refers to the PVC. */
-    static boolean isBoundTo(PersistentVolume volume, PersistentVolumeClaim claim) {
-        ObjectReference reference = volume.getSpec().getClaimRef();
-        return reference != null
-                && claim.getMetadata().getName().equals(reference.getName())
-                && claim.getMetadata().getNamespace().equals(reference.getNamespace())
-                && (isEmpty(reference.getUid())
-                        || reference.getUid().equals(claim.getMetadata().getUid()));
+        return volumes.stream()
+                .filter(volume -> PvcRules.isReservedFor(volume, claim))
+                .findFirst();
     }
 
     /** Returns why the PVC cannot bind to the PV; empty if it can. */

@@ -61,15 +61,17 @@ class PvcProtectionControllerTest {
     @Test
     void releasesEphemeralPvcOfPodHeldByFinalizer(RunningDavit davit) {
         KubernetesClient client = davit.client();
-        PersistentVolumeClaim claim =
-                (PersistentVolumeClaim) client.resource(PVC_YAML.replace("name: data", "name: waiting-data"))
-                        .create();
         Pod pod = (Pod) client.resource(
                         POD_YAML.replace("name: user,", "name: waiting, finalizers: [example.com/claims],")
                                 .replace(
                                         "persistentVolumeClaim: {claimName: data}",
                                         "ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}"))
                 .create();
+        String owner = "ownerReferences: [{apiVersion: v1, kind: Pod, name: waiting, controller: true, uid: %s}]"
+                .formatted(pod.getMetadata().getUid());
+        PersistentVolumeClaim claim =
+                (PersistentVolumeClaim) client.resource(PVC_YAML.replace("name: data", "name: waiting-data, " + owner))
+                        .create();
         try (ControlPlane ignored = ControlPlane.start(
                 davit.config("admin"), List.of(new PvcProtectionController(new MetadataInformers())))) {
             client.resource(claim).delete();

@@ -13,12 +13,17 @@ public record PvcReference(String name, boolean ephemeral) {
 
     public static List<PvcReference> of(Pod pod) {
         return pod.getSpec().getVolumes().stream()
-                .filter(volume -> volume.getPersistentVolumeClaim() != null || volume.getEphemeral() != null)
+                .filter(PvcReference::hasPvc)
                 .map(volume -> of(pod, volume))
                 .toList();
     }
 
-    private static PvcReference of(Pod pod, Volume volume) {
+    public static boolean hasPvc(Volume volume) {
+        return volume.getPersistentVolumeClaim() != null || volume.getEphemeral() != null;
+    }
+
+    /** Returns the PVC of a volume that {@linkplain #hasPvc has one}. */
+    public static PvcReference of(Pod pod, Volume volume) {
         return volume.getPersistentVolumeClaim() != null
                 ? new PvcReference(volume.getPersistentVolumeClaim().getClaimName(), false)
                 : new PvcReference(pod.getMetadata().getName() + "-" + volume.getName(), true);

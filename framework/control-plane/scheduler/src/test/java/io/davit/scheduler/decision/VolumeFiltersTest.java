@@ -229,4 +229,24 @@ class VolumeFiltersTest {
                         decision -> assertThat(decision.message())
                                 .startsWith("0/1 nodes are available: 1 node(s) had no available disk."));
     }
+
+    @Test
+    void ignoresVolumeReservedForAnEarlierPvcOfTheSameName() {
+        clusterFixture.addNode("a");
+        addPvc(", uid: new", ", storageClassName: late");
+        addStorageClass("kubernetes.io/no-provisioner");
+        addVolume("", ", storageClassName: late, claimRef: {namespace: default, name: data, uid: old}");
+
+        assertUnschedulable("1 node(s) didn't find available persistent volumes to bind.");
+    }
+
+    @Test
+    void rejectsPvcThatNamesTheVolumeOfAnother() {
+        clusterFixture.addNode("a");
+        addBoundPvc();
+        addVolume("", ", claimRef: {namespace: production, name: data}");
+
+        assertUnschedulable(
+                "the claimRef of persistentvolume \"disk\" does not refer to persistentvolumeclaim \"data\"");
+    }
 }

@@ -1,7 +1,6 @@
 package io.davit.scheduler.plugin.volumes;
 
 import io.davit.operator.client.LabelSelectors;
-import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -19,22 +18,16 @@ final class PvcMatcher {
 
     private PvcMatcher() {}
 
+    /** The phase changes last, and a node mounts no PVC that is still pending. */
     static boolean isBound(PersistentVolumeClaim pvc) {
         return !nullToEmpty(pvc.getSpec().getVolumeName()).isEmpty()
-                && annotation(pvc, BIND_COMPLETED_ANNOTATION) != null;
+                && annotation(pvc, BIND_COMPLETED_ANNOTATION) != null
+                && (pvc.getStatus() == null || !"Pending".equals(pvc.getStatus().getPhase()));
     }
 
     static @Nullable String annotation(PersistentVolumeClaim pvc, String name) {
         Map<String, String> annotations = pvc.getMetadata().getAnnotations();
         return annotations == null ? null : annotations.get(name);
-    }
-
-    /** Returns whether the volume is reserved for this PVC. */
-    static boolean isReservedFor(PersistentVolume volume, PersistentVolumeClaim pvc) {
-        ObjectReference reference = volume.getSpec().getClaimRef();
-        return reference != null
-                && pvc.getMetadata().getName().equals(reference.getName())
-                && pvc.getMetadata().getNamespace().equals(reference.getNamespace());
     }
 
     /** Returns whether the volume is unclaimed and satisfies the PVC. */

@@ -7,6 +7,7 @@ import io.davit.scheduler.plugin.FilterPlugin;
 import io.davit.scheduler.plugin.FilterPlugin.NodeCheck;
 import io.davit.scheduler.plugin.FilterPlugin.PreFilterRejection;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;
+import io.davit.scheduler.predicates.PvcRules;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ public final class VolumeBindingFilter {
         boolean hasUnboundImmediatePvc = false;
         for (PvcReference pvcReference : pod.pvcReferences()) {
             Optional<PersistentVolumeClaim> found = cluster.findPvc(pod, pvcReference.name());
-            String problem = unschedulableReason(pvcReference, found.orElse(null));
+            String problem = unschedulableReason(pod, pvcReference, found.orElse(null));
             if (!problem.isEmpty()) {
                 return new PreFilterRejection(problem);
             }
@@ -39,6 +40,13 @@ public final class VolumeBindingFilter {
             if (PvcMatcher.isBound(pvc)) {
                 Optional<PersistentVolume> volume =
                         cluster.findVolume(pvc.getSpec().getVolumeName());
+                // A copy of a bound PVC names the original's PV. No claimRef may only mean that the cache lags behind.
+                if (volume.filter(each -> each.getSpec().getClaimRef() != null && !PvcRules.isReservedFor(each, pvc))
+                        .isPresent()) {
+                    return new PreFilterRejection(
+                            "the claimRef of persistentvolume \"%s\" does not refer to persistentvolumeclaim \"%s\""
+                                    .formatted(pvc.getSpec().getVolumeName(), pvcReference.name()));
+                }
                 volume.ifPresent(volumes::add);
                 hasMissingVolume |= volume.isEmpty();
             } else {
@@ -56,7 +64,7 @@ public final class VolumeBindingFilter {
         List<PersistentVolume> candidates = VolumePlan.candidateVolumes(delayed, cluster);
         return node -> {
             List<Reason> reasons = new ArrayList<>();
-            if (!volumes.stream().allMatch(volume -> VolumePlan.matchesNodeAffinity(volume, node))) {
+            if (!volumes.stream().allMatch(volume -> PvcRules.matchesNodeAffinity(volume, node.node()))) {
                 reasons.add(new Reason("node(s) didn't match PersistentVolume's node affinity", false));
             }
             if (!delayed.isEmpty()) {
@@ -83,7 +91,8 @@ public final class VolumeBindingFilter {
     }
 
     /** Returns why the PVC currently makes the pod unschedulable on any node. */
-    private static String unschedulableReason(PvcReference pvcReference, @Nullable PersistentVolumeClaim pvc) {
+    private static String unschedulableReason(
+            PodInfo pod, PvcReference pvcReference, @Nullable PersistentVolumeClaim pvc) {
         if (pvc == null) {
             return pvcReference.ephemeral()
                     ? "waiting for ephemeral volume controller to create the persistentvolumeclaim \"%s\""
@@ -94,8 +103,11 @@ public final class VolumeBindingFilter {
             return "persistentvolumeclaim \"%s\" bound to non-existent persistentvolume \"%s\""
                     .formatted(pvcReference.name(), pvc.getSpec().getVolumeName());
         }
-        return pvc.getMetadata().getDeletionTimestamp() != null
-                ? "persistentvolumeclaim \"%s\" is being deleted".formatted(pvcReference.name())
+        if (pvc.getMetadata().getDeletionTimestamp() != null) {
+            return "persistentvolumeclaim \"%s\" is being deleted".formatted(pvcReference.name());
+        }
+        return pvcReference.ephemeral()
+                ? PvcRules.findOwnerProblem(pvc, pod.pod()).orElse("")
                 : "";
     }
 }

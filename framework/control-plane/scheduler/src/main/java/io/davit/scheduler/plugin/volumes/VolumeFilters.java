@@ -10,6 +10,7 @@ import io.davit.scheduler.cluster.PvcReference;
 import io.davit.scheduler.plugin.FilterPlugin;
 import io.davit.scheduler.plugin.FilterPlugin.NodeCheck;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;
+import io.davit.scheduler.predicates.PvcRules;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -28,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** Filters that keep pods off nodes where their volumes cannot be used. */
 public final class VolumeFilters {
 
-    private static final String READ_WRITE_ONCE_POD = "ReadWriteOncePod";
-
     /** The topology labels that a node must share with a volume, mapped to their deprecated names. */
     private static final Map<String, String> TOPOLOGY_LABELS = Map.of(
             "topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone",
@@ -42,9 +41,8 @@ public final class VolumeFilters {
         List<Volume> disks = inTreeDiskVolumes(pod);
         Set<String> exclusive = pod.pvcReferences().stream()
                 .map(PvcReference::name)
-                .filter(name -> cluster.findPvc(pod, name)
-                        .filter(pvc -> pvc.getSpec().getAccessModes().contains(READ_WRITE_ONCE_POD))
-                        .isPresent())
+                .filter(name ->
+                        cluster.findPvc(pod, name).filter(PvcRules::isExclusive).isPresent())
                 .collect(toSet());
         if (disks.isEmpty() && exclusive.isEmpty()) {
             return FilterPlugin.ACCEPT_ALL_NODES;

@@ -5,7 +5,7 @@ import io.davit.operator.client.LabelSelectors;
 import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;
-import io.davit.scheduler.predicates.NodeMatcher;
+import io.davit.scheduler.predicates.PvcRules;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.TopologySelectorTerm;
@@ -55,7 +55,7 @@ public record VolumePlan(
     }
 
     private static boolean canBind(PersistentVolumeClaim pvc, PersistentVolume volume) {
-        return PvcMatcher.isReservedFor(volume, pvc) || PvcMatcher.isAvailableFor(volume, pvc);
+        return PvcRules.isReservedFor(volume, pvc) || PvcMatcher.isAvailableFor(volume, pvc);
     }
 
     public static VolumePlan forNode(
@@ -64,7 +64,7 @@ public record VolumePlan(
             List<PersistentVolume> candidates,
             ClusterSnapshot cluster) {
         List<PersistentVolume> left = new ArrayList<>(candidates);
-        left.removeIf(volume -> !matchesNodeAffinity(volume, node));
+        left.removeIf(volume -> !PvcRules.matchesNodeAffinity(volume, node.node()));
         List<VolumeMatch> matches = new ArrayList<>();
         List<PersistentVolumeClaim> toProvision = new ArrayList<>();
         for (PersistentVolumeClaim pvc : pvcs.stream()
@@ -92,19 +92,11 @@ public record VolumePlan(
     private static Optional<PersistentVolume> findMatchingVolume(
             PersistentVolumeClaim pvc, List<PersistentVolume> volumes) {
         return volumes.stream()
-                .filter(volume -> PvcMatcher.isReservedFor(volume, pvc))
+                .filter(volume -> PvcRules.isReservedFor(volume, pvc))
                 .findFirst()
                 .or(() -> volumes.stream()
                         .filter(volume -> PvcMatcher.isAvailableFor(volume, pvc))
                         .findFirst());
-    }
-
-    /** Returns whether the node can access the volume. */
-    static boolean matchesNodeAffinity(PersistentVolume volume, NodeInfo node) {
-        return volume.getSpec().getNodeAffinity() == null
-                || volume.getSpec().getNodeAffinity().getRequired() == null
-                || volume.getSpec().getNodeAffinity().getRequired().getNodeSelectorTerms().stream()
-                        .anyMatch(term -> NodeMatcher.matches(term, node.node()));
     }
 
     /** Returns why no volume can be provisioned for the PVC, or an empty string if one can. */
