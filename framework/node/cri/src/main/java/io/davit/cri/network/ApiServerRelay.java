@@ -1,6 +1,7 @@
 package io.davit.cri.network;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -23,9 +24,18 @@ final class ApiServerRelay implements AutoCloseable {
     private final Semaphore connectionPermits = new Semaphore(MAX_CONNECTIONS);
 
     ApiServerRelay(String address, URI apiServerUri) throws IOException {
-        this.serverSocket = new ServerSocket(0, MAX_CONNECTIONS, InetAddress.ofLiteral(address));
+        this.serverSocket = listen(InetAddress.ofLiteral(address), apiServerUri.getPort());
         this.apiServerUri = apiServerUri;
         Thread.ofVirtual().name("api-relay").start(this::acceptConnections);
+    }
+
+    /** Prefers the API server's own port, which is the one that NetworkPolicies allow. */
+    private static ServerSocket listen(InetAddress address, int preferredPort) throws IOException {
+        try {
+            return new ServerSocket(Math.max(0, preferredPort), MAX_CONNECTIONS, address);
+        } catch (BindException e) {
+            return new ServerSocket(0, MAX_CONNECTIONS, address);
+        }
     }
 
     int port() {

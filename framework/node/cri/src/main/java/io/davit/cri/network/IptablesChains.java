@@ -107,6 +107,13 @@ final class IptablesChains {
         for (String hook : List.of("INPUT", "OUTPUT", "FORWARD")) {
             addRules("filter", hook, "-j DAVIT-PROXY-FIREWALL", "-j DAVIT-SERVICES");
         }
+        for (String protocol : List.of("tcp", "udp")) {
+            addRules(
+                    "filter",
+                    "INPUT",
+                    "-d %1$s -p %2$s -m %2$s --dport %3$d -j RETURN"
+                            .formatted(state.gatewayIp(), protocol, NodeNetwork.DNS_PORT));
+        }
         state.foreignPodIps().forEach(address -> addRules("filter", "PODS-ONLY", "-s " + address + " -j RETURN"));
         addRules("filter", "PODS-ONLY", "-s " + podCidrs + " -j RETURN", "-j DROP");
         addRules("filter", "REJECT", "-p tcp -j REJECT --reject-with tcp-reset", "-j REJECT");
@@ -127,7 +134,11 @@ final class IptablesChains {
                         .number()
                         .toString(16) + "-";
         int part = 0;
-        addRules("filter", "FORWARD", (ingress ? "-d " : "-s ") + address + " -j " + CHAIN_PREFIX + name + part);
+        String jump = (ingress ? "-d " : "-s ") + address + " -j " + CHAIN_PREFIX + name + part;
+        addRules("filter", "FORWARD", jump);
+        if (!ingress) {
+            addRules("filter", "INPUT", jump);
+        }
         addRules("filter", name + part, peer + address + " -j RETURN");
         for (AllowedTraffic each : allowed) {
             String peers = joinIpv4Addresses(each.peers());

@@ -83,7 +83,10 @@ final class NftablesRuleset {
                 "ip daddr %s ip saddr != @pod-ranges ip saddr != @other-pods iif != lo drop"
                         .formatted(state.gatewayIp()),
                 "ip daddr != 127.0.0.0/8 meta l4proto . th dport vmap @no-endpoint-nodeports",
-                "jump no-endpoints");
+                "jump no-endpoints",
+                "ip daddr %s meta l4proto { tcp, udp } th dport %d accept"
+                        .formatted(state.gatewayIp(), NodeNetwork.DNS_PORT),
+                "ip saddr vmap @egress");
         addChain("filter-output", "type filter hook output priority 0", "ct state new jump no-endpoints");
         addChain(
                 "filter-forward",
@@ -97,8 +100,8 @@ final class NftablesRuleset {
     }
 
     /**
-     * Adds the NetworkPolicy rules. Only forwarded packets are filtered, so traffic between a pod and its node is
-     * always allowed.
+     * Adds the NetworkPolicy rules. The node can always reach its pods. They can always reach its DNS server, which is
+     * not a pod that a policy could select.
      *
      * @param pods the allowances of this node's isolated pods, by address
      */

@@ -3,6 +3,7 @@ package io.davit.cri.network;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.kubelet.volumes.LocalVolumeProvisioner;
 import io.davit.network.state.IpAddresses;
 import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
@@ -11,10 +12,12 @@ import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Service;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -46,9 +49,8 @@ public final class NodeLoadBalancerController implements Controller {
         Cache<Service> services = cluster.watch(Service.class, changed -> QUEUE_KEY);
         Cache<Node> nodes = cluster.watch(Node.class, changed -> QUEUE_KEY);
         return key -> {
-            List<String> addresses = nodes.all().stream()
+            List<Node> eligible = nodes.all().stream()
                     .filter(NodeLoadBalancerController::isEligible)
-                    .flatMap(node -> IpAddresses.ipsOf(node).stream().limit(1))
                     .toList();
             Map<String, String> ownersByPort = new HashMap<>();
             reservedPorts.forEach(port -> ownersByPort.put(port + "/TCP", "the node itself"));
@@ -59,7 +61,11 @@ public final class NodeLoadBalancerController implements Controller {
                                     IpAddresses.loadBalancerIps(each).isEmpty())
                             .thenComparing(each -> each.getMetadata().getCreationTimestamp()))
                     .forEach(service -> updateStatus(
-                            cluster, service, tryReservePorts(cluster, service, ownersByPort) ? addresses : List.of()));
+                            cluster,
+                            service,
+                            tryReservePorts(cluster, service, ownersByPort)
+                                    ? selectAddresses(cluster, service, eligible)
+                                    : List.of()));
             return Result.done();
         };
     }
@@ -71,15 +77,53 @@ public final class NodeLoadBalancerController implements Controller {
                                 && each.getStatus().equals("True"));
     }
 
+    /** Returns the addresses of the nodes that restrict the Service to its source ranges, if it has any. */
+    private static List<String> selectAddresses(Cluster cluster, Service service, List<Node> nodes) {
+        List<String> addresses = new ArrayList<>();
+        for (Node node : nodes) {
+            IpAddresses.ipsOf(node).stream()
+                    .findFirst()
+                    .ifPresent(address -> findSourceRangeProblem(service, node, address)
+                            .ifPresentOrElse(
+                                    problem -> warn(
+                                            cluster,
+                                            service,
+                                            "node %s is left out, because %s"
+                                                    .formatted(
+                                                            node.getMetadata().getName(), problem)),
+                                    () -> addresses.add(address)));
+        }
+        return addresses;
+    }
+
+    /** Returns why the node would open the Service to every client. */
+    static Optional<String> findSourceRangeProblem(Service service, Node node, String address) {
+        List<String> ranges = IpAddresses.loadBalancerSourceRanges(service);
+        if (ranges.isEmpty()) {
+            return Optional.empty();
+        }
+        if (ranges.stream().noneMatch(range -> range.contains(":") == address.contains(":"))) {
+            return Optional.of("no source range has the IP family of its address");
+        }
+        boolean builtIn = node.getMetadata().getAnnotations().containsKey(LocalVolumeProvisioner.DIRECTORY_ANNOTATION);
+        return builtIn || !service.getSpec().getLoadBalancerSourceRanges().isEmpty()
+                ? Optional.empty()
+                : Optional.of("kube-proxy ignores source ranges in an annotation: use spec.loadBalancerSourceRanges");
+    }
+
+    private static void warn(Cluster cluster, Service service, String problem) {
+        cluster.events()
+                .from(COMPONENT_NAME)
+                .warning(service, "SyncLoadBalancerFailed", "Error syncing load balancer: " + problem);
+    }
+
     private static boolean tryReservePorts(Cluster cluster, Service service, Map<String, String> ownersByPort) {
         List<String> ports = service.getSpec().getPorts().stream()
                 .map(port -> port.getPort() + "/" + port.getProtocol())
                 .toList();
         for (String port : ports) {
             if (ownersByPort.containsKey(port)) {
-                String message = "Error syncing load balancer: port %s of the nodes is used by %s"
-                        .formatted(port, ownersByPort.get(port));
-                cluster.events().from(COMPONENT_NAME).warning(service, "SyncLoadBalancerFailed", message);
+                warn(cluster, service, "port %s of the nodes is used by %s".formatted(port, ownersByPort.get(port)));
                 return false;
             }
         }

@@ -39,6 +39,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,6 +49,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +65,7 @@ public final class NodeNetwork implements AutoCloseable {
             List.of(Namespace.class, Node.class, Pod.class, Service.class, EndpointSlice.class, NetworkPolicy.class);
     private static final Key API_SERVER_SERVICE_KEY = new Key("default", "kubernetes");
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
-    private static final int DNS_PORT = 53;
+    static final int DNS_PORT = 53;
     private static final int DEFAULT_MTU = 1500;
 
     private final Cluster cluster;
@@ -71,6 +73,7 @@ public final class NodeNetwork implements AutoCloseable {
     private final CriClient cri;
     private final PacketFilter packetFilter = PacketFilter.detect();
     private final ConntrackCleaner conntrackCleaner = new ConntrackCleaner();
+    private final PolicyCoverage policyCoverage;
     private final Consumer<InetSocketAddress> relayAddressListener;
     private final NetworkInformers informers;
     private final Cache<NetworkPolicy> policyCache;
@@ -91,6 +94,7 @@ public final class NodeNetwork implements AutoCloseable {
         this.cluster = cluster;
         this.settings = settings;
         this.cri = cri;
+        this.policyCoverage = new PolicyCoverage(cluster.events());
         this.relayAddressListener = relayAddressListener;
         this.informers = NetworkInformers.of(cluster, WATCHED_KINDS, new NetworkState());
         this.policyCache = cluster.watch(NetworkPolicy.class, changed -> QUEUE_KEY);
@@ -209,6 +213,7 @@ public final class NodeNetwork implements AutoCloseable {
         appliedRoutes = null;
         packetFilter.invalidateIfFlushed();
         conntrackCleaner.requestRecheck();
+        policyCoverage.requestRecheck();
     }
 
     private void syncRoutes(NetworkState network) {
@@ -247,14 +252,29 @@ public final class NodeNetwork implements AutoCloseable {
                 .distinct()
                 .sorted()
                 .toList();
-        packetFilter.apply(new PacketFilterState(
-                gatewayIp,
-                ranges,
-                others,
-                clusterIps,
-                ports,
-                policyCache.size() > 0 ? computeIsolatedPods(network) : Map.of()));
+        Map<Direction, Map<String, List<AllowedTraffic>>> isolated =
+                policyCache.size() > 0 ? computeIsolatedPods(network) : Map.of();
+        packetFilter.apply(new PacketFilterState(gatewayIp, ranges, others, clusterIps, ports, isolated));
         conntrackCleaner.deleteStaleFlows(ports);
+        policyCoverage.ensure(findPodsWithSandbox(
+                network,
+                isolated.values().stream()
+                        .flatMap(each -> each.keySet().stream())
+                        .collect(Collectors.toSet())));
+    }
+
+    /** Returns the pods whose sandboxes have these addresses. The address in a status may be that of a lost sandbox. */
+    private Map<String, Pod> findPodsWithSandbox(NetworkState network, Set<String> addresses) {
+        Map<String, Pod> found = new HashMap<>();
+        if (!addresses.isEmpty()) {
+            for (Pod pod : network.pods()) {
+                String address = podIpsByUid.get(pod.getMetadata().getUid());
+                if (address != null && addresses.contains(address)) {
+                    found.put(address, pod);
+                }
+            }
+        }
+        return found;
     }
 
     private Map<Direction, Map<String, List<AllowedTraffic>>> computeIsolatedPods(NetworkState network) {

@@ -73,4 +73,21 @@ class IptablesFilterTest {
                 .containsEntry(
                         "DAVIT-IN-af40005-1", List.of("-s 10.1.0.7 -p tcp -m tcp --dport 80:80 -j RETURN", "-j DROP"));
     }
+
+    @Test
+    void egressPolicyCoversTheNodeExceptForDns() {
+        PacketFilterState state = new PacketFilterState(
+                "10.244.0.1",
+                List.of("10.244.0.0/24"),
+                List.of(),
+                List.of(),
+                List.of(),
+                Map.of(Direction.EGRESS, Map.of("10.244.0.5", List.of())));
+
+        assertThat(IptablesChains.build(state).getOrDefault("filter", Map.of()).get("DAVIT-INPUT"))
+                .endsWith(
+                        "-d 10.244.0.1 -p tcp -m tcp --dport 53 -j RETURN",
+                        "-d 10.244.0.1 -p udp -m udp --dport 53 -j RETURN",
+                        "-s 10.244.0.5 -j DAVIT-OUT-af40005-0");
+    }
 }

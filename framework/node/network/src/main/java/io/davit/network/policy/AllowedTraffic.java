@@ -30,7 +30,7 @@ public record AllowedTraffic(Set<String> peers, Set<String> exceptCidrs, String 
     private static final int MAX_PORT = 65_535;
 
     /**
-     * Returns what {@link NetworkPolicyEvaluator} allows between a pod and peers other than itself and its node.
+     * Returns what {@link NetworkPolicyEvaluator} allows between a pod and peers other than itself and, for ingress, its node.
      *
      * @param pods all pods that have their own IP
      * @return empty if no policy isolates the pod in this direction

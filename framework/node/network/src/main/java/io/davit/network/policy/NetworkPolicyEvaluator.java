@@ -38,9 +38,10 @@ public final class NetworkPolicyEvaluator {
         if (other instanceof Peer.PodPeer(var self) && Key.of(self).equals(Key.of(pod))) {
             return new Verdict.Exempt("a pod can always reach itself");
         }
-        if (other instanceof Peer.NodePeer node
+        if (direction == Direction.INGRESS
+                && other instanceof Peer.NodePeer node
                 && node.node().equals(pod.getSpec().getNodeName())) {
-            return new Verdict.Exempt("traffic between a pod and its own node is always allowed");
+            return new Verdict.Exempt("traffic from a pod's own node is always allowed");
         }
         String namespace = pod.getMetadata().getNamespace();
         List<NetworkPolicy> isolating = networkState.policiesIn(namespace).stream()

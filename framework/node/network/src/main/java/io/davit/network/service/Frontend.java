@@ -133,12 +133,8 @@ public record Frontend(Service service, ServicePort port, boolean six) {
 
     /** Returns the load balancer's allowed source ranges; empty allows all. */
     List<String> sourceRanges() {
-        List<String> ranges = service.getSpec().getLoadBalancerSourceRanges();
-        return ranges == null
-                ? List.of()
-                : ranges.stream()
-                        .map(String::strip)
-                        .filter(each -> isIpv6(each) == six)
-                        .toList();
+        return IpAddresses.loadBalancerSourceRanges(service).stream()
+                .filter(each -> isIpv6(each) == six)
+                .toList();
     }
 }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class IpAddresses {
 
     private static final Set<String> NODE_ADDRESS_TYPES = Set.of("InternalIP", "ExternalIP");
+    private static final String SOURCE_RANGES_ANNOTATION = "service.beta.kubernetes.io/load-balancer-source-ranges";
 
     private IpAddresses() {}
 
@@ -49,6 +50,17 @@ public final class IpAddresses {
                 : canonicalize(Stream.concat(
                         Stream.of(pod.getStatus().getPodIP()),
                         pod.getStatus().getPodIPs().stream().map(PodIP::getIp)));
+    }
+
+    /** Returns the CIDRs that may use a load balancer, from the field or else from the annotation; empty allows all. */
+    public static List<String> loadBalancerSourceRanges(Service service) {
+        List<String> field = service.getSpec().getLoadBalancerSourceRanges();
+        Stream<String> ranges = field != null && !field.isEmpty()
+                ? field.stream()
+                : Stream.ofNullable(service.getMetadata().getAnnotations())
+                        .flatMap(all -> Stream.of(
+                                all.getOrDefault(SOURCE_RANGES_ANNOTATION, "").split(",")));
+        return ranges.map(String::strip).filter(range -> !range.isEmpty()).toList();
     }
 
     public static boolean isHostNetwork(Pod pod) {
