@@ -37,5 +37,10 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-kinds</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

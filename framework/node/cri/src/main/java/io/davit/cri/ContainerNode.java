@@ -9,6 +9,7 @@ import io.davit.cri.settings.NodeSettings;
 import io.davit.kubelet.access.ClusterView;
 import io.davit.kubelet.server.KubeletApi;
 import io.davit.kubelet.server.KubeletServer;
+import io.davit.kubelet.volumes.PvcMounts;
 import io.davit.network.state.NetworkState;
 import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
@@ -101,6 +102,7 @@ public final class ContainerNode implements Controller {
                     settings,
                     cri,
                     network,
+                    new PvcMounts(cluster),
                     NodeStatusReporter.allocatable(settings),
                     resolveCgroupParent(cri),
                     RuntimeOwnership.sandboxLabels(settings.directory()));

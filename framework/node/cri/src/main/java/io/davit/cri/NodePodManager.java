@@ -5,6 +5,7 @@ import io.davit.cri.pods.CriRuntime;
 import io.davit.cri.pods.NodeContext;
 import io.davit.cri.pods.PodResizer;
 import io.davit.cri.pods.SecurityContextMapper;
+import io.davit.cri.pods.UnsupportedFeatures;
 import io.davit.kubelet.PodSynchronizer;
 import io.davit.kubelet.admission.AllocatedResources;
 import io.davit.kubelet.admission.PodAdmitter;
@@ -123,9 +124,9 @@ final class NodePodManager {
 
     private Result sync(Pod pod) {
         if (pod.getStatus().getStartTime() == null) {
-            UnsupportedFeatures.buildWarning(pod)
+            UnsupportedFeatures.findIgnoredAnnotations(pod)
                     .ifPresent(message ->
-                            podSynchronizer.recordEvent(pod, Events.Type.WARNING, "UnsupportedFeature", message));
+                            podSynchronizer.recordEvent(pod, Events.Type.WARNING, UnsupportedFeatures.REASON, message));
         }
         Optional<Rejection> pending = podAdmitter.admitResize(pod);
         Pod granted = pending.isPresent() ? AllocatedResources.applyTo(pod) : pod;

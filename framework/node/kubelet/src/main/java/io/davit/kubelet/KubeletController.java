@@ -1,6 +1,7 @@
 package io.davit.kubelet;
 
 import io.davit.kubelet.admission.PodAdmitter;
+import io.davit.kubelet.volumes.PvcMounts;
 import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
 import io.davit.operator.controller.Cluster;
@@ -177,7 +178,8 @@ public final class KubeletController implements Controller {
         KubeletEndpoint kubeletEndpoint = KubeletEndpoint.open(cluster, clients, runtime, pods, isLocal);
         NodeHeartbeats heartbeat =
                 new NodeHeartbeats(cluster, clients, nodes, runtime, kubeletEndpoint, definitionsByName.size());
-        PodSynchronizer podSynchronizer = new PodSynchronizer(cluster, clients::forNode, runtime);
+        PodSynchronizer podSynchronizer =
+                new PodSynchronizer(cluster, clients::forNode, runtime, new PvcMounts(cluster)::acquireAll);
         PodIpAllocator addresses = new PodIpAllocator(definitionsByName, pods);
         PodAdmitter podAdmitter = new PodAdmitter(pods, nodes);
         EvictionManager evictions = new EvictionManager(

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -35,21 +36,27 @@ public final class PodSynchronizer {
     private final Cluster cluster;
     private final Function<String, NodeClients.NodeClient> clientProvider;
     private final ContainerRuntime runtime;
+    private final BiFunction<ClusterClient, Pod, List<String>> pvcCheck;
 
+    /** @param pvcCheck returns a message for each PVC that a pod may not mount */
     PodSynchronizer(
-            Cluster cluster, Function<String, NodeClients.NodeClient> clientProvider, ContainerRuntime runtime) {
+            Cluster cluster,
+            Function<String, NodeClients.NodeClient> clientProvider,
+            ContainerRuntime runtime,
+            BiFunction<ClusterClient, Pod, List<String>> pvcCheck) {
         this.cluster = cluster;
         this.clientProvider = clientProvider;
         this.runtime = runtime;
+        this.pvcCheck = pvcCheck;
     }
 
     /**
      * Creates the agent of one node, for a client that is authenticated as that node and a runtime that assigns pod
-     * IPs.
+     * IPs and checks the PVCs that it mounts.
      */
     public static PodSynchronizer forSingleNode(Cluster cluster, ContainerRuntime runtime) {
         NodeClients.NodeClient nodeClient = new NodeClients.NodeClient(cluster.api(), cluster.events());
-        return new PodSynchronizer(cluster, nodeName -> nodeClient, runtime);
+        return new PodSynchronizer(cluster, nodeName -> nodeClient, runtime, (api, pod) -> List.of());
     }
 
     /**
@@ -109,7 +116,10 @@ public final class PodSynchronizer {
     private PodReferenceChecker referenceCheckerFor(Pod pod) {
         String namespace = pod.getMetadata().getNamespace();
         return new PodReferenceChecker(
-                namespace, ConfigSources.of(apiFor(pod), namespace), Simulation.isSimulated(runtime.version()));
+                namespace,
+                ConfigSources.of(apiFor(pod), namespace),
+                Simulation.isSimulated(runtime.version()),
+                each -> pvcCheck.apply(apiFor(each), each));
     }
 
     /** Marks a pod that was not admitted as failed. */

@@ -63,7 +63,7 @@ class PodLifecycleTest {
                 pod,
                 new PodLifecycle.PodAddresses("198.18.0.1", "198.18.0.2"),
                 new SimulatedRuntime(),
-                new PodReferenceChecker("default", sources, true),
+                new PodReferenceChecker("default", sources, true, any -> List.of()),
                 START_TIME.plus(time));
         lastOutcome.events().forEach(podEvent -> events.add(podEvent.reason() + ": " + podEvent.message()));
         return new PodBuilder(pod).withStatus(lastOutcome.status()).build();

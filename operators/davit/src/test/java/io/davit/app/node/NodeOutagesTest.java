@@ -117,19 +117,91 @@ class NodeOutagesTest {
     }
 
     @Test
-    void recordsEventForUnsupportedPodFeature() {
+    void refusesPodWithUnsupportedField() {
         createPod("rules", "true", "restartPolicy: Never");
         eventually(() -> assertThat(machine.kubectl("get events --field-selector reason=UnsupportedFeature"))
-                .contains("pod/rules", "ignores a container's restartPolicy"));
+                .contains("pod/rules", "does not support spec.containers[0].restartPolicy=Never"));
+        assertThat(podStatusField("rules", "phase")).isEqualTo("Pending");
+    }
+
+    private static void createPodWithPvc(String name, int fsGroup, boolean readOnly) {
+        machine.apply("""
+                {apiVersion: v1, kind: Pod, metadata: {name: %s}, spec: {terminationGracePeriodSeconds: 1, securityContext: {fsGroup: %d},
+                 volumes: [{name: v, persistentVolumeClaim: {claimName: data, readOnly: %s}}],
+                 containers: [{name: c, image: 'busybox:1', command: [sleep, '3000'], volumeMounts: [{name: v, mountPath: /v}]}]}}
+                """.formatted(name, fsGroup, readOnly));
+    }
+
+    private static String ownershipSeenBy(String pod) {
+        machine.kubectl("wait --for=condition=Ready --timeout=180s pod/" + pod);
+        return machine.kubectl("exec " + pod + " -- stat -c %g:%a /v/key");
+    }
+
+    @Test
+    void appliesFsGroupOnlyToAWritableVolumeThatNoOtherPodUses() {
+        machine.apply("""
+                {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data},
+                 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}""");
+        createPodWithPvc("owner", 1000, false);
+        machine.kubectl("wait --for=condition=Ready --timeout=180s pod/owner");
+        machine.kubectl("exec owner -- sh -c 'umask 077; touch /v/key'");
+        createPodWithPvc("guest", 2000, false);
+        assertThat(ownershipSeenBy("guest")).isEqualTo("1000:600");
+
+        machine.kubectl("delete pod owner guest");
+        createPodWithPvc("reader", 2000, true);
+        assertThat(ownershipSeenBy("reader")).isEqualTo("1000:600");
+
+        machine.kubectl("delete pod reader");
+        String volume = machine.kubectl("get pvc data -o 'jsonpath={.spec.volumeName}'");
+        machine.kubectl("patch pv " + volume + " -p '{\"spec\":{\"mountOptions\":[\"noexec\"]}}'");
+        createPodWithPvc("successor", 1000, false);
+        eventually(() -> assertThat(machine.kubectl("get events --field-selector reason=FailedMount"))
+                .contains("does not support spec.mountOptions"));
+        machine.kubectl("patch pv " + volume + " -p '{\"spec\":{\"mountOptions\":null}}'");
+        assertThat(ownershipSeenBy("successor")).isEqualTo("1000:660");
+    }
+
+    private static boolean connects(String pod, String hostAndPort) {
+        return machine.sh("kubectl exec %s -- sh -c 'timeout 3 nc %s -e /bin/true'".formatted(pod, hostAndPort))
+                        .exitCode()
+                == 0;
+    }
+
+    private static void applyPolicy(String app, String rules) {
+        machine.apply("""
+                {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: %1$s},
+                 spec: {podSelector: {matchLabels: {app: %1$s}}, %2$s}}""".formatted(app, rules));
+    }
+
+    @Test
+    void egressPolicyCoversTheNodeExceptForDns() {
+        String apiServer = "$KUBERNETES_SERVICE_HOST 443";
+        startPod("closed", "true");
+        eventually(() -> assertThat(connects("closed", apiServer)).isTrue());
+
+        applyPolicy("closed", "policyTypes: [Egress]");
+        eventually(() -> assertThat(connects("closed", apiServer)).isFalse());
+        assertResolvesNames("closed");
+
+        applyPolicy("closed", "policyTypes: [Egress], egress: [{ports: [{port: 6443}]}]");
+        eventually(() -> assertThat(connects("closed", apiServer)).isTrue());
     }
 
     @Test
     @Order(LATE_ORDER)
-    void podsOfAnotherCniPluginReachDns() throws IOException {
+    void podsOfAnotherCniPluginGetDnsAndNetworkPolicies() throws IOException {
         configureBridge("05-other", "other", "10.89.0.0/16");
-        startPod("bridged", "true");
+        machine.sh("echo 0 >/proc/sys/net/bridge/bridge-nf-call-iptables").requireSuccess();
+        startPod("bridged", "httpd -h /v");
         assertThat(podStatusField("bridged", "podIP")).startsWith("10.89.");
         assertResolvesNames("bridged");
+
+        startPod("neighbor", "true");
+        String server = podStatusField("bridged", "podIP") + " 80";
+        eventually(() -> assertThat(connects("neighbor", server)).isTrue());
+        applyPolicy("bridged", "policyTypes: [Ingress]");
+        eventually(() -> assertThat(connects("neighbor", server)).isFalse());
     }
 
     @Test

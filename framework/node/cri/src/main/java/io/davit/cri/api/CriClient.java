@@ -164,6 +164,11 @@ public final class CriClient implements AutoCloseable {
         return fetchRuntimeStatus(true).getInfoOrDefault("config", "{}");
     }
 
+    /** Returns whether the runtime applies {@code supplementalGroupsPolicy}. One that does not ignores it silently. */
+    public boolean supportsSupplementalGroupsPolicy() {
+        return fetchRuntimeStatus(false).getFeatures().getSupplementalGroupsPolicy();
+    }
+
     private StatusResponse fetchRuntimeStatus(boolean verbose) {
         return callRuntime(
                 "Status", StatusRequest.newBuilder().setVerbose(verbose), StatusResponse.getDefaultInstance());

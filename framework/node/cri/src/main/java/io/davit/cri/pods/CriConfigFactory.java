@@ -133,9 +133,6 @@ final class CriConfigFactory {
             Container container, int attempt, ContainerEnvironment environment, PodVolumes volumes) {
         Map<String, Mount.Builder> mounts = new LinkedHashMap<>();
         for (VolumeMount mount : container.getVolumeMounts()) {
-            if ("Enabled".equals(mount.getRecursiveReadOnly())) {
-                throw new NodeException("recursiveReadOnly: Enabled is not supported by this node");
-            }
             String subPath = mount.getSubPathExpr() != null
                     ? environment.expand(mount.getSubPathExpr())
                     : Objects.requireNonNullElse(mount.getSubPath(), "");

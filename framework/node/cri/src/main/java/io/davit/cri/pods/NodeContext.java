@@ -4,6 +4,7 @@ import io.davit.cri.api.CriClient;
 import io.davit.cri.network.NodeNetwork;
 import io.davit.cri.settings.NodeSettings;
 import io.davit.cri.volumes.NodeDirectory;
+import io.davit.kubelet.volumes.PvcMounts;
 import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -20,6 +21,7 @@ public record NodeContext(
         NodeSettings settings,
         CriClient cri,
         NodeNetwork network,
+        PvcMounts pvcMounts,
         Map<String, Quantity> allocatable,
         String cgroupParent,
         Map<String, String> sandboxLabels) {

@@ -117,6 +117,9 @@ record PodDnsSettings(Pod pod) {
     }
 
     private String shortHostname() {
+        if (pod.getSpec().getHostnameOverride() != null) {
+            return pod.getSpec().getHostnameOverride();
+        }
         String name = Objects.requireNonNullElse(
                 pod.getSpec().getHostname(), pod.getMetadata().getName());
         return name.length() <= MAX_HOSTNAME_LENGTH
@@ -126,6 +129,7 @@ record PodDnsSettings(Pod pod) {
 
     private Optional<String> fqdn() {
         return Optional.ofNullable(pod.getSpec().getSubdomain())
+                .filter(subdomain -> pod.getSpec().getHostnameOverride() == null)
                 .map(subdomain -> String.join(
                         ".", shortHostname(), subdomain, pod.getMetadata().getNamespace(), "svc", CLUSTER_DOMAIN));
     }

@@ -87,7 +87,12 @@ final class RunningPod implements AutoCloseable {
         this.nodeContext = nodeContext;
         this.cri = nodeContext.cri();
         this.containerIdPrefix = containerIdPrefix;
-        this.volumes = new PodVolumes(nodeContext.cluster().api(), nodeContext.directory(), nodeContext.allocatable());
+        this.volumes = new PodVolumes(
+                nodeContext.cluster().api(),
+                nodeContext.directory(),
+                nodeContext.allocatable(),
+                nodeContext.pvcMounts(),
+                nodeContext.cluster().events());
         this.imagePuller = new ImagePuller(nodeContext, pulled);
     }
 
@@ -99,6 +104,10 @@ final class RunningPod implements AutoCloseable {
         if (podWithMountedVolumes != null) {
             podWithMountedVolumes = pod;
             return ensureReadySandbox(pod);
+        }
+        Optional<String> refusal = UnsupportedFeatures.findRefusal(pod, cri::supportsSupplementalGroupsPolicy);
+        if (refusal.isPresent()) {
+            return new SandboxNotReady(UnsupportedFeatures.REASON, refusal.get());
         }
         Instant now = nodeContext.cluster().now();
         Optional<SandboxState> failed = tryMount(() -> volumes.setUpDeclaredVolumes(pod, now));
@@ -213,6 +222,10 @@ final class RunningPod implements AutoCloseable {
                 return markStarted(unreported.id(), details);
             }
             cri.removeContainer(unreported.id());
+        }
+        Optional<String> refusal = UnsupportedFeatures.findRefusal(pod, container);
+        if (refusal.isPresent()) {
+            return new StartFailed("CreateContainerConfigError", refusal.get());
         }
         return imagePuller.ensureImage(
                 pod, container, now, pendingStartEvents::add, image -> createContainer(pod, container, attempt, image));

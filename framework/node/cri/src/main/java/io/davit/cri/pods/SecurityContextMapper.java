@@ -84,9 +84,6 @@ public final class SecurityContextMapper {
 
     /** Returns the {@code LinuxSandboxSecurityContext}. */
     public LinuxSandboxSecurityContext toSandboxSecurityContext() {
-        if (Boolean.FALSE.equals(spec.getHostUsers())) {
-            throw new NodeException("hostUsers: false is not supported by this node");
-        }
         boolean privileged = Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())
                 .anyMatch(
                         each -> Boolean.TRUE.equals(securityContextOrEmpty(each).getPrivileged()));

@@ -3,11 +3,14 @@ package io.davit.cri.volumes;
 import io.davit.cri.linux.Mounts;
 import io.davit.cri.linux.NodeException;
 import io.davit.cri.volumes.AtomicWriter.FileContent;
+import io.davit.kubelet.access.PodContainers;
+import io.davit.kubelet.fields.SupportedFields;
+import io.davit.kubelet.volumes.PvcMounts;
+import io.davit.operator.Events;
 import io.davit.operator.client.ClusterClient;
+import io.davit.scheduler.cluster.PvcReference;
 import io.fabric8.kubernetes.api.model.HostPathVolumeSource;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
 import io.fabric8.kubernetes.api.model.PersistentVolumeSpec;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ProjectedVolumeSource;
@@ -16,11 +19,9 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The volumes of one pod. Setting them up again, such as after an agent restart, preserves their data. */
@@ -36,10 +36,13 @@ public final class PodVolumes {
 
     private static final int SETGID_BIT = 02000;
     private static final String API_ACCESS_VOLUME_PREFIX = "kube-api-access-";
+    private static final String MOUNT_OPTIONS_ANNOTATION = "volume.beta.kubernetes.io/mount-options";
 
     private final ClusterClient api;
     private final NodeDirectory nodeDirectory;
     private final Map<String, Quantity> allocatable;
+    private final PvcMounts pvcMounts;
+    private final Events events;
     private final TokenCache tokenCache;
     private final Map<String, MountSource> readyVolumes = new ConcurrentHashMap<>();
     private final Map<String, Map<String, FileContent>> writtenFilesByVolume = new HashMap<>();
@@ -48,10 +51,17 @@ public final class PodVolumes {
     /** The host path that a container mounts. */
     public record MountSource(Path path, boolean readOnly) {}
 
-    public PodVolumes(ClusterClient api, NodeDirectory nodeDirectory, Map<String, Quantity> allocatable) {
+    public PodVolumes(
+            ClusterClient api,
+            NodeDirectory nodeDirectory,
+            Map<String, Quantity> allocatable,
+            PvcMounts pvcMounts,
+            Events events) {
         this.api = api;
         this.nodeDirectory = nodeDirectory;
         this.allocatable = allocatable;
+        this.pvcMounts = pvcMounts;
+        this.events = events;
         this.tokenCache = new TokenCache(api);
     }
 
@@ -160,66 +170,75 @@ public final class PodVolumes {
         if (volume.getHostPath() != null) {
             return new MountSource(prepareHostPath(volume.getHostPath()), false);
         }
-        if (volume.getPersistentVolumeClaim() != null) {
-            PersistentVolumeClaimVolumeSource claim = volume.getPersistentVolumeClaim();
-            return new MountSource(resolvePvcPath(pod, claim.getClaimName()), Boolean.TRUE.equals(claim.getReadOnly()));
-        }
-        if (volume.getEphemeral() != null) {
-            return new MountSource(resolvePvcPath(pod, pod.getMetadata().getName() + "-" + volume.getName()), false);
+        if (PvcReference.hasPvc(volume)) {
+            return switch (pvcMounts.acquire(api, pod, PvcReference.of(pod, volume))) {
+                case PvcMounts.Granted granted -> setUpPersistentVolume(pod, volume, granted);
+                case PvcMounts.Denied denied -> throw new NodeException(denied.message());
+            };
         }
         throw new NodeException(
                 "this node supports only configMap, secret, downwardAPI, projected, emptyDir, hostPath and PVC volumes");
     }
 
-    private Path resolvePvcPath(Pod pod, String pvcName) throws IOException {
-        PersistentVolumeSpec spec = api.get(
-                        PersistentVolumeClaim.class, pod.getMetadata().getNamespace(), pvcName)
-                .map(found -> found.getSpec().getVolumeName())
-                .flatMap(name -> api.get(PersistentVolume.class, null, name))
-                .orElseThrow(() -> new NodeException("persistentvolumeclaim \"" + pvcName + "\" is not bound"))
-                .getSpec();
+    /** The volume of a pod that has started, such as before the agent did, is neither refused nor changed. */
+    private MountSource setUpPersistentVolume(Pod pod, Volume volume, PvcMounts.Granted granted) throws IOException {
+        boolean starting = !PodContainers.hasStarted(pod);
+        if (starting) {
+            requireSupported(granted.volume());
+        }
+        boolean readOnly = volume.getPersistentVolumeClaim() != null
+                && Boolean.TRUE.equals(volume.getPersistentVolumeClaim().getReadOnly());
+        PersistentVolumeSpec spec = granted.volume().getSpec();
         if (spec.getHostPath() != null) {
-            return prepareHostPath(spec.getHostPath());
+            return new MountSource(prepareHostPath(spec.getHostPath()), readOnly);
         }
-        if (spec.getLocal() == null || "Block".equals(spec.getVolumeMode())) {
-            throw new NodeException(
-                    "this node supports hostPath and local PersistentVolumes with volumeMode Filesystem");
+        if (spec.getLocal() == null) {
+            throw new NodeException("this node supports only hostPath and local PersistentVolumes");
         }
-        Path path = Path.of(spec.getLocal().getPath());
+        Path path = prepareLocalPath(Path.of(spec.getLocal().getPath()));
+        if (starting && !readOnly) {
+            applyFsGroup(pod, granted, path);
+        }
+        return new MountSource(path, readOnly);
+    }
+
+    private static void requireSupported(PersistentVolume volume) {
+        List<String> fields = new ArrayList<>(SupportedFields.findUnsupported("spec", volume.getSpec()));
+        if (!volume.getMetadata()
+                .getAnnotations()
+                .getOrDefault(MOUNT_OPTIONS_ANNOTATION, "")
+                .isEmpty()) {
+            fields.add(MOUNT_OPTIONS_ANNOTATION);
+        }
+        if (!fields.isEmpty()) {
+            throw new NodeException("the built-in node does not support %s of persistentvolume \"%s\""
+                    .formatted(String.join(", ", fields), volume.getMetadata().getName()));
+        }
+    }
+
+    private Path prepareLocalPath(Path path) throws IOException {
         if (nodeDirectory.persistentVolumesDirectory().equals(path.getParent()) && !Files.exists(path)) {
             Files.setAttribute(Files.createDirectories(path), "unix:mode", 0777);
         }
         if (!Files.isDirectory(path)) {
             throw new NodeException("path \"" + path + "\" does not exist or is not a directory");
         }
-        Long group = fsGroup(pod);
-        if (group != null) {
-            applyFsGroup(path, group.intValue());
-        }
         return path;
     }
 
-    /**
-     * Applies {@code fsGroup} as with {@code fsGroupChangePolicy: OnRootMismatch}. The root is changed last, so an
-     * interrupted change is repeated.
-     */
-    private static void applyFsGroup(Path volume, int group) throws IOException {
-        if (Files.getAttribute(volume, "unix:gid").equals(group)
-                && ((int) Files.getAttribute(volume, "unix:mode") & SETGID_BIT) != 0) {
+    /** As a kubelet does, leaves a volume alone while another pod uses it, because that pod would lose its access. */
+    private void applyFsGroup(Pod pod, PvcMounts.Granted granted, Path path) throws IOException {
+        Long group = fsGroup(pod);
+        if (group == null) {
             return;
         }
-        try (Stream<Path> all = Files.walk(volume)) {
-            for (Path file : all.filter(each -> !Files.isSymbolicLink(each))
-                    .sorted(Comparator.reverseOrder())
-                    .toList()) {
-                int mode = (int) Files.getAttribute(file, "unix:mode", LinkOption.NOFOLLOW_LINKS);
-                Files.setAttribute(file, "unix:gid", group, LinkOption.NOFOLLOW_LINKS);
-                Files.setAttribute(
-                        file,
-                        "unix:mode",
-                        mode | (Files.isDirectory(file) ? SETGID_BIT | 0770 : 0660),
-                        LinkOption.NOFOLLOW_LINKS);
-            }
+        VolumeOwnership ownership = new VolumeOwnership(group.intValue());
+        if (!granted.shared()) {
+            ownership.apply(path, pod.getSpec().getSecurityContext().getFsGroupChangePolicy());
+        } else if (!ownership.owns(path)) {
+            String message = "fsGroup %d is not applied to persistentvolume \"%s\", because another pod uses it."
+                    .formatted(group, granted.volume().getMetadata().getName());
+            events.from("kubelet").warning(pod, "AlreadyMountedVolume", message);
         }
     }
 

@@ -48,4 +48,12 @@ class PodDnsSettingsTest {
         assertThat(dnsSettings("hostname: db-0, subdomain: db").buildHostsFile("10.244.0.5"))
                 .contains("10.244.0.5\tdb-0.db.shop.svc.cluster.local\tdb-0\n");
     }
+
+    @Test
+    void hostnameOverrideReplacesHostnameAndSubdomain() {
+        PodDnsSettings settings = dnsSettings("hostname: a, subdomain: b, hostnameOverride: db.example");
+
+        assertThat(settings.hostname()).isEqualTo("db.example");
+        assertThat(settings.buildHostsFile("10.244.0.5")).endsWith("10.244.0.5\tdb.example\n");
+    }
 }

@@ -49,17 +49,32 @@ public final class PodContainers {
                         .findFirst();
     }
 
-    /** Converts an ephemeral container to a regular one, dropping only its target. */
+    /** Returns whether any init or app container of the pod has ever been started. */
+    public static boolean hasStarted(Pod pod) {
+        return initAndAppContainers(pod).anyMatch(container -> hasStarted(pod, container.getName()));
+    }
+
+    /** Returns whether the container has ever been started. */
+    public static boolean hasStarted(Pod pod, String name) {
+        return findStatus(pod, name)
+                .filter(status -> status.getContainerID() != null || status.getRestartCount() > 0)
+                .isPresent();
+    }
+
+    /** Converts an ephemeral container to a regular one with the fields that a node applies, except for its target. */
     public static Container toContainer(EphemeralContainer ephemeral) {
         return new ContainerBuilder()
                 .withName(ephemeral.getName())
                 .withImage(ephemeral.getImage())
+                .withImagePullPolicy(ephemeral.getImagePullPolicy())
                 .withCommand(ephemeral.getCommand())
                 .withArgs(ephemeral.getArgs())
                 .withWorkingDir(ephemeral.getWorkingDir())
                 .withEnv(ephemeral.getEnv())
                 .withEnvFrom(ephemeral.getEnvFrom())
                 .withVolumeMounts(ephemeral.getVolumeMounts())
+                .withTerminationMessagePath(ephemeral.getTerminationMessagePath())
+                .withTerminationMessagePolicy(ephemeral.getTerminationMessagePolicy())
                 .withSecurityContext(ephemeral.getSecurityContext())
                 .withStdin(ephemeral.getStdin())
                 .withStdinOnce(ephemeral.getStdinOnce())

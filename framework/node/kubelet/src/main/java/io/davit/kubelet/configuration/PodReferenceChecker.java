@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +20,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param namespace the pod's namespace
  * @param simulated whether the node is simulated, which is a likely cause of a missing Secret
+ * @param pvcCheck returns a message for each PVC that a pod may not mount
  */
-public record PodReferenceChecker(String namespace, ConfigSources sources, boolean simulated) {
+public record PodReferenceChecker(
+        String namespace, ConfigSources sources, boolean simulated, Function<Pod, List<String>> pvcCheck) {
 
     /** Helm usually deletes a hook Job once it has succeeded, so there is none left to name. */
     private static final String SIMULATION_HINT = ". This pod is simulated, and so are Helm hook Jobs and operators in"
@@ -30,14 +33,14 @@ public record PodReferenceChecker(String namespace, ConfigSources sources, boole
     /** The root CA ConfigMap, which every namespace gets automatically. */
     private static final String ROOT_CA_CONFIG_MAP = "kube-root-ca.crt";
 
-    /** Returns a message for each missing source of the pod's volumes. */
+    /** Returns a message for each of the pod's volumes that cannot be mounted. */
     public List<String> checkVolumes(Pod pod) {
-        return pod.getSpec().getVolumes().stream()
+        Stream<String> missingSources = pod.getSpec().getVolumes().stream()
                 .flatMap(volume -> checkVolume(volume)
                         .map(missing ->
                                 "MountVolume.SetUp failed for volume \"%s\" : %s".formatted(volume.getName(), missing))
-                        .stream())
-                .toList();
+                        .stream());
+        return Stream.concat(missingSources, pvcCheck.apply(pod).stream()).toList();
     }
 
     private Optional<String> checkVolume(Volume volume) {

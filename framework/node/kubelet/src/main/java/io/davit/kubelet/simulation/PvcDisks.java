@@ -1,27 +1,32 @@
 package io.davit.kubelet.simulation;
 
 import io.davit.kubelet.simulation.shell.Disk;
+import io.davit.kubelet.volumes.PvcMounts;
 import io.davit.operator.client.ClusterClient;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The in-memory contents of PVCs, which outlive the pods that use them. The least recently used are evicted. */
+/** The in-memory contents of PVs, which outlive their pods and PVCs. The least recently used are evicted. */
 final class PvcDisks {
 
     private static final int MAX_DISKS = 100;
 
-    /** By the PVC's UID, so that a new PVC with the same name starts empty. */
-    private final Map<String, Disk> disksByPvcUid = new LinkedHashMap<>(16, 0.75f, true);
+    /** By the UID of the PV, or of a PVC that has none. */
+    private final Map<String, Disk> disksByUid = new LinkedHashMap<>(16, 0.75f, true);
 
     Disk getOrCreateDisk(ClusterClient api, String namespace, String name) {
         String uid = api.get(PersistentVolumeClaim.class, namespace, name)
-                .map(pvc -> pvc.getMetadata().getUid())
+                .map(pvc -> PvcMounts.findBoundVolume(api, pvc)
+                        .map(PersistentVolume::getMetadata)
+                        .orElse(pvc.getMetadata())
+                        .getUid())
                 .orElse(namespace + "/" + name);
-        synchronized (disksByPvcUid) {
-            Disk disk = disksByPvcUid.computeIfAbsent(uid, any -> Disk.writable());
-            for (Iterator<Disk> oldest = disksByPvcUid.values().iterator(); disksByPvcUid.size() > MAX_DISKS; ) {
+        synchronized (disksByUid) {
+            Disk disk = disksByUid.computeIfAbsent(uid, any -> Disk.writable());
+            for (Iterator<Disk> oldest = disksByUid.values().iterator(); disksByUid.size() > MAX_DISKS; ) {
                 oldest.next().clear();
                 oldest.remove();
             }

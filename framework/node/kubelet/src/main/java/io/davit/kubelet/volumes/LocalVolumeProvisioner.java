@@ -1,6 +1,7 @@
 package io.davit.kubelet.volumes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.kubelet.fields.SupportedFields;
 import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
 import io.davit.operator.controller.Cluster;
@@ -21,10 +22,13 @@ import io.fabric8.kubernetes.api.model.VolumeNodeAffinityBuilder;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the {@code local} StorageClass, which is the default if there is no other, and provisions and expands its volumes. */
 public final class LocalVolumeProvisioner implements Controller {
@@ -42,6 +46,9 @@ public final class LocalVolumeProvisioner implements Controller {
     private static final String DEFAULT_CLASS_ANNOTATION = "storageclass.kubernetes.io/is-default-class";
     private static final String STORAGE_RESOURCE = "storage";
     private static final Key STORAGE_CLASS_KEY = new Key(null, STORAGE_CLASS_NAME);
+
+    /** Events expire after an hour, so a refusal is repeated. */
+    private static final Duration REFUSAL_INTERVAL = Duration.ofMinutes(10);
 
     private final String provisionerName;
 
@@ -68,8 +75,13 @@ public final class LocalVolumeProvisioner implements Controller {
     public Reconciler start(Cluster cluster) {
         Cache<StorageClass> classes = cluster.cache(StorageClass.class);
         Cache<PersistentVolumeClaim> pvcs = cluster.watch(
-                PersistentVolumeClaim.class,
-                pvc -> shouldProvision(pvc, classes) || needsExpansion(pvc) ? Key.of(pvc) : null);
+                PersistentVolumeClaim.class, pvc -> isUnbound(pvc) || needsExpansion(pvc) ? Key.of(pvc) : null);
+        cluster.watchAll(
+                classes,
+                any -> pvcs.all().stream()
+                        .filter(LocalVolumeProvisioner::isUnbound)
+                        .map(Key::of)
+                        .toList());
         Cache<PersistentVolume> volumes =
                 cluster.watch(PersistentVolume.class, volume -> shouldDelete(volume) ? Key.of(volume) : null);
         cluster.enqueue(STORAGE_CLASS_KEY);
@@ -78,11 +90,15 @@ public final class LocalVolumeProvisioner implements Controller {
                         classes.size() > 0 ? Optional.empty() : Optional.of("StorageClass " + STORAGE_CLASS_NAME));
         return key -> {
             if (key.namespace() != null) {
-                pvcs.get(key).filter(pvc -> shouldProvision(pvc, classes)).ifPresent(pvc -> provision(cluster, pvc));
                 pvcs.get(key)
                         .filter(LocalVolumeProvisioner::needsExpansion)
                         .ifPresent(pvc -> expand(cluster, pvc, volumes));
-            } else if (key.equals(STORAGE_CLASS_KEY) && classes.all().isEmpty()) {
+                return pvcs.get(key)
+                        .flatMap(pvc -> findClassToProvision(pvc, classes)
+                                .map(storageClass -> provisionOrRefuse(cluster, pvc, storageClass)))
+                        .orElse(Result.done());
+            }
+            if (key.equals(STORAGE_CLASS_KEY) && classes.all().isEmpty()) {
                 createIfAbsent(cluster, buildStorageClass());
             } else {
                 volumes.get(key)
@@ -93,20 +109,53 @@ public final class LocalVolumeProvisioner implements Controller {
         };
     }
 
-    /** Returns whether the PVC is ready to be provisioned here. Some wait until a node is selected for their pod. */
-    private boolean shouldProvision(PersistentVolumeClaim pvc, Cache<StorageClass> classes) {
+    private static boolean isUnbound(PersistentVolumeClaim pvc) {
         String volume = pvc.getSpec().getVolumeName();
+        return (volume == null || volume.isEmpty()) && pvc.getMetadata().getDeletionTimestamp() == null;
+    }
+
+    /** Returns the class of a PVC that is ready to be provisioned here. Some wait until their pod has a node. */
+    private Optional<StorageClass> findClassToProvision(PersistentVolumeClaim pvc, Cache<StorageClass> classes) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(pvc.getMetadata().getAnnotations(), Map.of());
-        String storage = pvc.getSpec().getStorageClassName();
-        return (volume == null || volume.isEmpty())
-                && pvc.getMetadata().getDeletionTimestamp() == null
-                && (provisionerName.equals(annotations.get(PROVISIONER_ANNOTATION))
-                        || (annotations.containsKey(SELECTED_NODE_ANNOTATION)
-                                && storage != null
-                                && classes.get(new Key(null, storage))
-                                        .filter(storageClass -> provisionerName.equals(storageClass.getProvisioner()))
-                                        .isPresent()));
+        boolean requested = provisionerName.equals(annotations.get(PROVISIONER_ANNOTATION))
+                || annotations.containsKey(SELECTED_NODE_ANNOTATION);
+        return Optional.ofNullable(pvc.getSpec().getStorageClassName())
+                .filter(name -> requested && isUnbound(pvc))
+                .flatMap(name -> classes.get(new Key(null, name)))
+                .filter(storageClass -> provisionerName.equals(storageClass.getProvisioner()));
+    }
+
+    /** The simulated provisioner stands in for any storage driver, so it refuses nothing. */
+    private Result provisionOrRefuse(Cluster cluster, PersistentVolumeClaim pvc, StorageClass storageClass) {
+        List<String> unsupported = isForRealNodes() ? findUnsupportedFields(pvc, storageClass) : List.of();
+        if (unsupported.isEmpty()) {
+            provision(cluster, pvc, storageClass);
+            return Result.done();
+        }
+        String message = "%s does not support %s. Use another StorageClass, or create the PersistentVolume yourself."
+                .formatted(provisionerName, String.join(", ", unsupported));
+        cluster.events().from(provisionerName).warning(pvc, "ProvisioningFailed", message);
+        return Result.requeueAfter(REFUSAL_INTERVAL);
+    }
+
+    private static List<String> findUnsupportedFields(PersistentVolumeClaim pvc, StorageClass storageClass) {
+        List<String> ofClass = new ArrayList<>(SupportedFields.findUnsupported("", storageClass));
+        if ("Immediate".equals(storageClass.getVolumeBindingMode()) && selectedNode(pvc) == null) {
+            ofClass.add("volumeBindingMode=Immediate");
+        }
+        List<String> all = new ArrayList<>(SupportedFields.findUnsupported("spec", pvc.getSpec()));
+        ofClass.forEach(field ->
+                all.add(field + " of StorageClass " + storageClass.getMetadata().getName()));
+        return all;
+    }
+
+    private static @Nullable String selectedNode(PersistentVolumeClaim pvc) {
+        return pvc.getMetadata().getAnnotations().get(SELECTED_NODE_ANNOTATION);
+    }
+
+    private boolean isForRealNodes() {
+        return provisionerName.equals(LOCAL_PATH_PROVISIONER);
     }
 
     private static boolean needsExpansion(PersistentVolumeClaim pvc) {
@@ -173,12 +222,11 @@ public final class LocalVolumeProvisioner implements Controller {
                 .endMetadata()
                 .withProvisioner(provisionerName)
                 .withReclaimPolicy("Delete")
-                .withVolumeBindingMode(
-                        provisionerName.equals(LOCAL_PATH_PROVISIONER) ? "WaitForFirstConsumer" : "Immediate")
+                .withVolumeBindingMode(isForRealNodes() ? "WaitForFirstConsumer" : "Immediate")
                 .build();
     }
 
-    private void provision(Cluster cluster, PersistentVolumeClaim pvc) {
+    private void provision(Cluster cluster, PersistentVolumeClaim pvc, StorageClass storageClass) {
         String name = "pvc-" + pvc.getMetadata().getUid();
         PersistentVolume volume = new PersistentVolumeBuilder()
                 .withNewMetadata()
@@ -190,7 +238,7 @@ public final class LocalVolumeProvisioner implements Controller {
                 .withAccessModes(pvc.getSpec().getAccessModes())
                 .withVolumeMode(pvc.getSpec().getVolumeMode())
                 .withStorageClassName(pvc.getSpec().getStorageClassName())
-                .withPersistentVolumeReclaimPolicy("Delete")
+                .withPersistentVolumeReclaimPolicy(storageClass.getReclaimPolicy())
                 .withNewHostPath("/var/lib/davit/volumes/" + name, "DirectoryOrCreate")
                 .withNewClaimRef()
                 .withApiVersion("v1")
@@ -201,7 +249,7 @@ public final class LocalVolumeProvisioner implements Controller {
                 .endClaimRef()
                 .endSpec()
                 .build();
-        if (provisionerName.equals(LOCAL_PATH_PROVISIONER) && !bindToSelectedNode(cluster, pvc, volume)) {
+        if (isForRealNodes() && !bindToSelectedNode(cluster, pvc, volume)) {
             return;
         }
         if (createIfAbsent(cluster, volume)) {
@@ -212,7 +260,7 @@ public final class LocalVolumeProvisioner implements Controller {
 
     /** Pins the volume to the selected node. Returns false if no node is selected yet. */
     private static boolean bindToSelectedNode(Cluster cluster, PersistentVolumeClaim pvc, PersistentVolume volume) {
-        String name = pvc.getMetadata().getAnnotations().get(SELECTED_NODE_ANNOTATION);
+        String name = selectedNode(pvc);
         if (name == null) {
             return false;
         }

@@ -1,4 +1,4 @@
-/** The provisioner of the {@code local} StorageClass. */
+/** The provisioner of the {@code local} StorageClass, and the check before a node mounts a PVC. */
 @NullMarked
 package io.davit.kubelet.volumes;
 

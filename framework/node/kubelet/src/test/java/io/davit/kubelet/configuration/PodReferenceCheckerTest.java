@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +28,8 @@ class PodReferenceCheckerTest {
                     return configMapKeys(name);
                 }
             },
-            false);
+            false,
+            any -> List.of());
 
     @ParameterizedTest
     @CsvSource(
