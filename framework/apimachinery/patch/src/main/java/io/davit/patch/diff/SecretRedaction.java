@@ -8,11 +8,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Redacts Secret values in a diff, while still showing which keys changed. */
+/**
+ * Redacts Secret values in a diff, while still showing which keys changed. The values of all annotations count as
+ * secret, because kubectl and other tools store a copy of the manifest in one.
+ */
 public final class SecretRedaction {
 
     private static final Set<String> SECRET_FIELDS = Set.of("data", "stringData");
-    private static final String LAST_APPLIED_ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration";
 
     private SecretRedaction() {}
 
@@ -21,9 +23,9 @@ public final class SecretRedaction {
         for (FieldChange change : changes) {
             String root = fieldNameAt(change.path(), 0);
             if (SECRET_FIELDS.contains(root)) {
-                redactEachKey(change, retained);
+                redactEachKey(change, 1, retained);
             } else if (root.equals("metadata") && fieldNameAt(change.path(), 1).equals("annotations")) {
-                redactAnnotations(change, retained);
+                redactEachKey(change, 2, retained);
             } else {
                 retained.add(change);
             }
@@ -31,26 +33,14 @@ public final class SecretRedaction {
         return retained;
     }
 
-    /** Splits an added or removed data map into one change per key. */
-    private static void redactEachKey(FieldChange change, List<FieldChange> result) {
-        if (change.path().size() > 1 || !(isMapOrAbsent(change.before()) && isMapOrAbsent(change.after()))) {
+    /** Splits an added or removed map, whose path has the given length, into one change per key. */
+    private static void redactEachKey(FieldChange change, int mapDepth, List<FieldChange> result) {
+        if (change.path().size() > mapDepth || !(isMapOrAbsent(change.before()) && isMapOrAbsent(change.after()))) {
             result.add(change.asRedacted());
             return;
         }
         for (FieldChange each : splitByKey(change)) {
             result.add(each.asRedacted());
-        }
-    }
-
-    /** The last-applied-configuration annotation also contains the data. */
-    private static void redactAnnotations(FieldChange change, List<FieldChange> result) {
-        List<FieldChange> each =
-                change.path().size() == 2 && isMapOrAbsent(change.before()) && isMapOrAbsent(change.after())
-                        ? splitByKey(change)
-                        : List.of(change);
-        for (FieldChange one : each) {
-            String name = fieldNameAt(one.path(), 2);
-            result.add(name.equals(LAST_APPLIED_ANNOTATION) || name.isEmpty() ? one.asRedacted() : one);
         }
     }
 

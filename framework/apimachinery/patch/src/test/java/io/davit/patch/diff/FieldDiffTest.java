@@ -52,7 +52,7 @@ class FieldDiffTest {
         assertThat(changes.stream().map(change -> FieldPathSegment.format(change.path()) + " " + change.sensitive()))
                 .containsExactly(
                         ".type false",
-                        ".metadata.annotations.a false",
+                        ".metadata.annotations.a true",
                         ".metadata.annotations[\"kubectl.kubernetes.io/last-applied-configuration\"] true",
                         ".data.p true",
                         ".data.q true");
@@ -71,7 +71,7 @@ class FieldDiffTest {
                             .map(change -> FieldPathSegment.format(change.path()) + " " + change.sensitive()))
                     .containsExactly(
                             ".metadata.annotations[\"kubectl.kubernetes.io/last-applied-configuration\"] true",
-                            ".metadata.annotations.b false",
+                            ".metadata.annotations.b true",
                             ".data.p true");
         }
     }
