@@ -4,11 +4,13 @@ import static java.util.stream.Collectors.joining;
 
 import io.davit.model.internal.TextTable;
 import io.davit.operator.runtime.api.ObjectSource;
+import io.davit.operator.runtime.reconcile.diagnosis.PodFault;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -37,11 +39,25 @@ public final class Diagnosis {
         return cluster.find(Pod.class, namespace, name).map(pod -> {
             PodDiagnosis diagnosis = new PodDiagnosis(cluster, server, pod);
             List<String> logs = diagnosis.crashLogs();
-            return format(pod, diagnosis.findCauses(), PodDiagnosis.conditionSymptoms(pod), cluster)
+            List<String> causes = new ArrayList<>(diagnosis.findCauses());
+            if (!causes.isEmpty() && !diagnosis.hasFault()) {
+                findSetupFailure(pod, cluster).ifPresent(causes::addFirst);
+            }
+            return format(pod, causes, PodDiagnosis.conditionSymptoms(pod), cluster)
                     + (logs.isEmpty()
                             ? ""
                             : "\nLast log lines:\n" + String.join("\n", logs).indent(2));
         });
+    }
+
+    /** The containers of a pod whose volume does not mount only report that they are being created. */
+    private static Optional<String> findSetupFailure(Pod pod, ObjectSource cluster) {
+        List<Event> warnings = recentEvents(pod, cluster).stream()
+                .filter(event -> "Warning".equals(event.getType()))
+                .filter(event -> Objects.equals(
+                        event.getInvolvedObject().getUid(), pod.getMetadata().getUid()))
+                .toList();
+        return PodFault.fromSetupEvents(pod, warnings).map(PodFault::message);
     }
 
     public static Optional<String> diagnoseNode(ObjectSource cluster, String name) {
