@@ -24,6 +24,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -142,10 +143,11 @@ public final class DavitServerAutoConfiguration {
 
     @Bean
     @Lazy(false)
-    AutoCloseable davitCompaction(Store store, DavitServerProperties properties) {
+    AutoCloseable davitCompaction(Store store, DavitServerProperties properties, StateLocations locations) {
+        Duration retention = properties.historyRetention(locations.engine());
         return store instanceof SharedStore shared
-                ? shared.compactKeeping(properties.keepHistory())
-                : CompactionSchedule.start(store, properties.keepHistory());
+                ? shared.compactKeeping(retention)
+                : CompactionSchedule.start(store, retention);
     }
 
     /** Waits until Spring Boot has declared the application live, which would overwrite an earlier failure. */

@@ -1,5 +1,6 @@
 package io.davit.starter;
 
+import io.davit.storage.compaction.CompactionSchedule;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +23,8 @@ import org.springframework.util.unit.DataSize;
  * @param kubeconfig File to write the administrator's kubeconfig to. By default it is not written.
  * @param tokenAuthFile Static token file, with one token,user,uid,"group1,group2" entry per line.
  * @param authenticationManager Authentication with one of the application's Spring Security beans.
- * @param keepHistory Minimum time for which previous revisions of objects are retained.
+ * @param keepHistory Minimum time for which previous revisions of objects are retained. Defaults to 48h on disk and in
+ *     PostgreSQL, and to 5m in memory and in etcd.
  * @param eventTtl Time for which Events are retained after their last write. 0 retains them forever.
  * @param maxObjectMemory Heap that all stored objects may take, or 0 for no limit. Defaults to a quarter of the maximum heap size.
  * @param maxNamespaceMemory Heap that the objects of one namespace may take, or 0 for no limit. Defaults to half of max-object-memory.
@@ -43,7 +45,7 @@ record DavitServerProperties(
         @Nullable Path kubeconfig,
         @Nullable Path tokenAuthFile,
         @DefaultValue AuthenticationManager authenticationManager,
-        @DefaultValue("5m") Duration keepHistory,
+        @Nullable Duration keepHistory,
         @DefaultValue("1h") Duration eventTtl,
         @Nullable DataSize maxObjectMemory,
         @Nullable DataSize maxNamespaceMemory,
@@ -63,10 +65,21 @@ record DavitServerProperties(
         require(
                 maxNamespaceMemory == null || !maxNamespaceMemory.isNegative(),
                 "max-namespace-memory must not be negative");
-        require(keepHistory.isPositive(), "keep-history must be positive, not " + keepHistory);
+        require(keepHistory == null || keepHistory.isPositive(), "keep-history must be positive, not " + keepHistory);
         require(
                 !eventTtl.isNegative(),
                 "event-ttl must be a positive duration, or 0 to disable expiry, not " + eventTtl);
+    }
+
+    /** Users ask who changed something yesterday. The heap and etcd's quota are too small to keep that much. */
+    Duration historyRetention(StateLocations.Engine engine) {
+        if (keepHistory != null) {
+            return keepHistory;
+        }
+        return switch (engine) {
+            case EMBEDDED, POSTGRESQL -> Duration.ofHours(48);
+            case MEMORY, ETCD -> CompactionSchedule.DEFAULT_KEEP;
+        };
     }
 
     /**

@@ -241,6 +241,16 @@ class DavitServerAutoConfigurationTest {
     }
 
     @Test
+    void keepsYesterdaysHistoryUnlessTheStoreIsSmall() {
+        contextRunner.run(context -> assertThat(StateLocations.Engine.values())
+                .filteredOn(engine -> context.getBean(DavitServerProperties.class)
+                                .historyRetention(engine)
+                                .toDays()
+                        == 2)
+                .containsExactlyInAnyOrder(StateLocations.Engine.EMBEDDED, StateLocations.Engine.POSTGRESQL));
+    }
+
+    @Test
     void rejectsInvalidPropertyValues() {
         for (String problem : List.of("port=70000", "keep-history=0s", "event-ttl=-1h")) {
             contextRunner
