@@ -237,12 +237,17 @@ class ConsoleLoginTest {
                 .hasParameter("redirect_uri", "https://proxy.example/console/callback");
     }
 
-    @Test
-    void endsTheSessionIfTheIssuerRejectsTheRefreshToken() {
+    /** A public client gets no refresh token. */
+    @ParameterizedTest
+    @CsvSource({"console", "public"})
+    void endsTheSessionWithinAMinuteOfItsAccount(String client) {
+        useClient(client, client.equals("public") ? "" : AuthorizationServer.CLIENT_SECRET);
         String[] session = signIn();
+        clockOffset = Duration.ofMinutes(1);
+        assertThat(send("POST", SELF_SUBJECT_REVIEW_PATH, session).body()).contains("acme:jane");
         issuer.removeLastAuthorization();
 
-        clockOffset = TOKEN_LIFETIME;
+        clockOffset = Duration.ofMinutes(2);
 
         assertInvalidated(session);
     }

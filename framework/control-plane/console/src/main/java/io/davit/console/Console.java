@@ -2,16 +2,21 @@ package io.davit.console;
 
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.request.Query;
+import io.davit.apiserver.security.AuthenticationManagerAdapter;
 import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.Credentials;
 import io.davit.apiserver.security.Frontend;
 import io.davit.apiserver.security.Identity;
 import io.davit.apiserver.status.Statuses;
 import io.davit.model.json.Json;
+import io.davit.registry.request.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
@@ -35,9 +40,28 @@ public final class Console implements Frontend, Authenticator {
 
     private final ConsoleRoutes routes;
 
-    private Console(QueryHandler queryHandler, @Nullable IdentityProvider provider, ConsoleStorage storage) {
-        this.routes =
-                new ConsoleRoutes(new EmbeddedBackend(queryHandler), provider, true, SIGN_IN_CODE_LIFETIME, storage);
+    /** The users of the queries in progress, by the token with which each query calls the API. */
+    private final Map<String, Caller> queryUsers = new ConcurrentHashMap<>();
+
+    private Console(DavitServerOptions options, QueryHandler queryHandler, @Nullable IdentityProvider provider) {
+        boolean hasPasswords =
+                options.authenticators().stream().anyMatch(AuthenticationManagerAdapter.class::isInstance);
+        this.routes = new ConsoleRoutes(
+                new EmbeddedBackend(queryHandler, hasPasswords, queryUsers),
+                provider,
+                options.authenticators(),
+                true,
+                SIGN_IN_CODE_LIFETIME,
+                new ConsoleStorage(options.store(), clusterId(options), options.clock()));
+    }
+
+    /** Removing a CA invalidates its client certificates, so it must also end the sessions that they started. */
+    private static String clusterId(DavitServerOptions options) {
+        return Stream.concat(Stream.of(options.keyring().authority()), options.clientAuthorities().stream())
+                .map(ca -> RandomSecrets.sha256Hex(ca.getPublicKey().getEncoded()))
+                .sorted()
+                .reduce((one, other) -> RandomSecrets.sha256Hex(one + other))
+                .orElseThrow();
     }
 
     /** Returns the server options with the console added. */
@@ -48,11 +72,7 @@ public final class Console implements Frontend, Authenticator {
     /** Returns the server options with the console added, whose users can also sign in through the given provider. */
     public static DavitServerOptions addTo(
             DavitServerOptions options, QueryHandler queryHandler, @Nullable IdentityProvider provider) {
-        // A new CA invalidates all client certificates, so it must also end the sessions that they started.
-        String clusterId = RandomSecrets.sha256Hex(
-                options.keyring().authority().getPublicKey().getEncoded());
-        Console console =
-                new Console(queryHandler, provider, new ConsoleStorage(options.store(), clusterId, options.clock()));
+        Console console = new Console(options, queryHandler, provider);
         // first, so that a session secret is never sent to a token webhook
         List<Authenticator> all = new ArrayList<>(List.of(console));
         all.addAll(options.authenticators());
@@ -72,6 +92,7 @@ public final class Console implements Frontend, Authenticator {
         }
         // keeps nginx from buffering watches and logs
         visit.response().header("X-Accel-Buffering", "no");
+        routes.disconnectWhenSessionEnds(visit, secret.get());
         return routes.applySessionToken(visit, secret.get())
                 .switchIfEmpty(Mono.error(Statuses::unauthorized))
                 .then();
@@ -82,24 +103,28 @@ public final class Console implements Frontend, Authenticator {
         return SessionManager.isSessionSecret(credentials.token());
     }
 
-    /** Authenticates sessions that have no token, such as those of a client certificate. */
+    /** Authenticates sessions that have no token, such as those of a client certificate or a password. */
     @Override
     public @Nullable Identity identify(Credentials credentials) {
         if (!SessionManager.isSessionSecret(credentials.token())) {
             return null;
         }
-        return routes.sessions()
-                .findUser(credentials.token())
-                .filter(visitor -> visitor.token().isEmpty())
-                .map(visitor -> Identity.of(visitor.caller()))
-                .orElse(null);
+        Caller queryUser = queryUsers.get(credentials.token());
+        return queryUser != null
+                ? Identity.of(queryUser)
+                : routes.sessions().identify(credentials.token()).orElse(null);
     }
 
-    private record EmbeddedBackend(QueryHandler queryHandler) implements ConsoleRoutes.Backend {
+    private record EmbeddedBackend(QueryHandler queryHandler, boolean hasPasswords, Map<String, Caller> queryUsers)
+            implements ConsoleRoutes.Backend {
 
         @Override
         public ObjectNode consoleInfo() {
-            return Json.object().put("local", false).put("explains", queryHandler.explains());
+            return Json.object()
+                    .put("local", false)
+                    .put("explains", queryHandler.explains())
+                    .put("application", queryHandler.isApplication())
+                    .put("passwords", hasPasswords);
         }
 
         @Override
@@ -107,9 +132,16 @@ public final class Console implements Frontend, Authenticator {
             return visit.visitor();
         }
 
+        /** Gives the query a token of its own, because the session of a proxy's user is not valid without the proxy. */
         @Override
         public JsonNode handle(String topic, Query query, Visitor visitor) {
-            return queryHandler.handle(topic, query, visitor);
+            String token = SessionManager.newSecret();
+            queryUsers.put(token, visitor.caller());
+            try {
+                return queryHandler.handle(topic, query, new Visitor(visitor.caller(), token, visitor.notAfter()));
+            } finally {
+                queryUsers.remove(token);
+            }
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.davit.console;
 
 import io.davit.apiserver.request.Query;
+import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.Frontend.Visit;
 import io.davit.apiserver.security.Frontend.Visitor;
 import io.davit.apiserver.status.Statuses;
@@ -9,6 +10,7 @@ import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
@@ -31,10 +33,13 @@ final class ConsoleRoutes {
     /** Console queries bypass API Priority and Fairness, so they have their own concurrency limit. */
     private static final int MAX_CONCURRENT_QUERIES = 8;
 
+    private static final Duration STREAM_CHECK_INTERVAL = Duration.ofSeconds(10);
+
     private final Assets assets = new Assets();
     private final Semaphore queryPermits = new Semaphore(MAX_CONCURRENT_QUERIES);
     private final SessionManager sessions;
     private final ExpiringSecretStore signInCodes;
+    private final ServerKey serverKey;
     private final Backend backend;
     private final Optional<LoginRoutes> loginRoutes;
 
@@ -53,11 +58,13 @@ final class ConsoleRoutes {
     ConsoleRoutes(
             Backend backend,
             @Nullable IdentityProvider provider,
+            List<Authenticator> authenticators,
             boolean secure,
             Duration codeLifetime,
             ConsoleStorage storage) {
         this.backend = backend;
-        this.sessions = new SessionManager(storage, provider, secure);
+        this.sessions = new SessionManager(storage, provider, authenticators, secure);
+        this.serverKey = new ServerKey(storage.store());
         this.loginRoutes = Optional.ofNullable(provider).map(each -> new LoginRoutes(each, sessions, storage, secure));
         this.signInCodes = new ExpiringSecretStore(storage, "codes", codeLifetime);
     }
@@ -67,9 +74,9 @@ final class ConsoleRoutes {
     }
 
     /** Returns a one-time code that signs a browser in as this user. Blocks. */
-    String createSignInCode(Visitor visitor) {
+    String createSignInCode(Session session) {
         String code = RandomSecrets.newSignInCode();
-        signInCodes.add(RandomSecrets.normalizeSignInCode(code), Session.of(visitor));
+        signInCodes.add(RandomSecrets.normalizeSignInCode(code), session);
         return code;
     }
 
@@ -111,16 +118,7 @@ final class ConsoleRoutes {
             return handleQuery(visit, name.substring(QUERY_PATH_PREFIX.length()), query);
         }
         return switch (method + " " + name) {
-            case "GET session" ->
-                findSessionUser(visit)
-                        .hasElement()
-                        // A session outlasts an outage of its provider, and the page shows the error of each request.
-                        .onErrorReturn(
-                                failure ->
-                                        failure instanceof ApiException e && e.reason() == Reason.SERVICE_UNAVAILABLE,
-                                true)
-                        .flatMap(signedIn ->
-                                Responses.sendJson(visit, consoleInfo().put("signedIn", signedIn)));
+            case "GET session" -> describeSession(visit).flatMap(description -> Responses.sendJson(visit, description));
             case "POST session" -> signIn(visit);
             case "DELETE session" -> signOut(visit);
             case "POST login" ->
@@ -146,6 +144,18 @@ final class ConsoleRoutes {
         };
     }
 
+    /** The page encrypts unsaved edits with {@code draftKey} when the session ends. Only the same user gets it again. */
+    private Mono<ObjectNode> describeSession(Visit visit) {
+        return findSessionUser(visit)
+                .flatMap(user -> runBlocking(
+                        () -> consoleInfo().put("signedIn", true).put("draftKey", serverKey.deriveFor(user.caller()))))
+                .defaultIfEmpty(consoleInfo().put("signedIn", false))
+                // A session outlasts an outage of its provider, and the page shows the error of each request.
+                .onErrorReturn(
+                        failure -> failure instanceof ApiException e && e.reason() == Reason.SERVICE_UNAVAILABLE,
+                        consoleInfo().put("signedIn", true));
+    }
+
     private ObjectNode consoleInfo() {
         ObjectNode description = backend.consoleInfo();
         loginRoutes.ifPresent(each -> description.put("provider", each.providerName()));
@@ -154,7 +164,7 @@ final class ConsoleRoutes {
 
     private Mono<Void> signIn(Visit visit) {
         String code = visit.request().requestHeaders().get(SIGN_IN_CODE_HEADER);
-        return (code == null ? authenticate(visit).map(Session::of) : runBlocking(() -> redeemSignInCode(code)))
+        return (code == null ? authenticate(visit) : runBlocking(() -> redeemSignInCode(code)))
                 .flatMap(session -> runBlocking(() -> sessions.create(visit, session)))
                 .flatMap(session -> Responses.sendJson(visit, session));
     }
@@ -180,7 +190,12 @@ final class ConsoleRoutes {
 
     private Mono<Void> issueSignInCode(Visit visit) {
         return authenticate(visit)
-                .flatMap(visitor -> runBlocking(() -> createSignInCode(visitor)))
+                .filter(session -> !session.dependsOnProxy())
+                .switchIfEmpty(Mono.error(() -> new ApiException(
+                        Reason.CONFLICT,
+                        "the server cannot verify these credentials again, so it issues no code for them:"
+                                + " open the console through the authenticating proxy, or use a token")))
+                .flatMap(session -> runBlocking(() -> createSignInCode(session)))
                 .flatMap(code -> Responses.sendJson(visit, Json.object().put("code", code)));
     }
 
@@ -188,17 +203,33 @@ final class ConsoleRoutes {
      * Authenticates the request by its own credentials, not by a session: a session that could create another would
      * never expire.
      */
-    private Mono<Visitor> authenticate(Visit visit) {
+    private Mono<Session> authenticate(Visit visit) {
         return visit.visitor()
                 .filter(visitor -> !SessionManager.isSessionSecret(visitor.token()))
-                .switchIfEmpty(Mono.error(Statuses::unauthorized));
+                .switchIfEmpty(Mono.error(Statuses::unauthorized))
+                .flatMap(visitor -> runBlocking(() -> sessions.sessionOf(visit, visitor)));
     }
 
-    /** Returns the session's user; empty if there is no session or the token that created it is no longer valid. */
-    Mono<Visitor> findSessionUser(Visit visit) {
-        return sessions.extractSecret(visit)
-                .map(secret -> applySessionToken(visit, secret).flatMap(user -> backend.findSessionUser(visit, user)))
-                .orElseGet(Mono::empty);
+    private Mono<Visitor> findSessionUser(Visit visit) {
+        return Mono.justOrEmpty(sessions.extractSecret(visit)).flatMap(secret -> findSessionUser(visit, secret));
+    }
+
+    /** Returns the session's user; empty if there is no session or the credential that started it is no longer valid. */
+    Mono<Visitor> findSessionUser(Visit visit, String secret) {
+        return applySessionToken(visit, secret).flatMap(user -> backend.findSessionUser(visit, user));
+    }
+
+    /** Keeps a watch, a log or a shell from outliving its session. */
+    void disconnectWhenSessionEnds(Visit visit, String secret) {
+        visit.request()
+                .withConnection(connection -> Mono.delay(STREAM_CHECK_INTERVAL)
+                        .flatMap(unused -> findSessionUser(visit, secret).hasElement())
+                        .onErrorReturn(false)
+                        .repeat()
+                        .filter(isValid -> !isValid)
+                        .next()
+                        .takeUntilOther(connection.onTerminate().onErrorComplete())
+                        .subscribe(unused -> connection.channel().close()));
     }
 
     private Mono<Void> handleQuery(Visit visit, String topic, Query query) {

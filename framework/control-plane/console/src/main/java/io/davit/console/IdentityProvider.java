@@ -4,6 +4,7 @@ import io.davit.apiserver.request.Query;
 import io.davit.registry.request.Caller;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Signs users in by redirecting their browser to another site. It keeps no state, so any server can continue a login.
@@ -34,7 +35,7 @@ public interface IdentityProvider {
     /** Verifies the ID token and returns its user. */
     Caller authenticate(Tokens tokens);
 
-    /** Redeems the refresh token, which may be valid only once. */
+    /** Confirms that the account still exists. Redeems the refresh token, if any, which may be valid only once. */
     Tokens refresh(Tokens tokens);
 
     /** Revokes the refresh token in the background. */
@@ -62,8 +63,14 @@ public interface IdentityProvider {
      *
      * @param expiry that of the ID token
      * @param refreshToken empty if the provider issued none
+     * @param accessToken only kept if there is no refresh token, and the provider's UserInfo endpoint accepts it
      */
-    record Tokens(String subject, String idToken, Instant expiry, String refreshToken) implements LoginStep {
+    record Tokens(
+            String subject,
+            String idToken,
+            Instant expiry,
+            String refreshToken,
+            @Nullable String accessToken) implements LoginStep {
 
         /** Omits the tokens. */
         @Override

@@ -80,8 +80,8 @@ public final class LocalConsole implements AutoCloseable {
         this.onNewSignInCode = onNewSignInCode;
         String id = port == 0 ? RandomSecrets.newToken() : Integer.toString(port);
         ConsoleStorage storage = new ConsoleStorage(sessionStore, RandomSecrets.sha256Hex(id), Clock.systemUTC());
-        this.routes =
-                new ConsoleRoutes(new LoopbackBackend(queryHandler), provider, false, SIGN_IN_CODE_LIFETIME, storage);
+        this.routes = new ConsoleRoutes(
+                new LoopbackBackend(queryHandler), provider, List.of(), false, SIGN_IN_CODE_LIFETIME, storage);
         this.clusterProxy = new ClusterProxy(cluster);
         this.server = HttpServer.create()
                 .host(LOOPBACK_ADDRESS)
@@ -112,7 +112,7 @@ public final class LocalConsole implements AutoCloseable {
 
     /** Returns a new one-time sign-in code. */
     public String createSignInCode() {
-        return routes.createSignInCode(KUBECONFIG_USER);
+        return routes.createSignInCode(Session.of(KUBECONFIG_USER));
     }
 
     private Mono<Void> handle(HttpServerRequest request, HttpServerResponse response) {
@@ -124,7 +124,9 @@ public final class LocalConsole implements AutoCloseable {
         if (handled != null) {
             return handled;
         }
-        return routes.findSessionUser(visit)
+        return Mono.justOrEmpty(routes.sessions().extractSecret(visit))
+                .doOnNext(secret -> routes.disconnectWhenSessionEnds(visit, secret))
+                .flatMap(secret -> routes.findSessionUser(visit, secret))
                 .switchIfEmpty(Mono.error(Statuses::unauthorized))
                 .onErrorResume(
                         ApiException.class,

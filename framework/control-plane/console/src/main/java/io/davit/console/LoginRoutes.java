@@ -85,16 +85,19 @@ final class LoginRoutes {
                 .put("pending", pendingLogins.encrypt(redirect.pending()));
     }
 
-    /** Without a refresh token, the page has to renew the login after {@code expiresIn} seconds. */
+    /** Without a refresh token, the page has to renew a login that ends after {@code expiresIn} seconds or later. */
     private JsonNode startSession(Visit visit, Tokens tokens) {
         ObjectNode response = sessions.create(
                 visit,
                 Session.of(new Visitor(provider.authenticate(tokens), "", Instant.MAX))
-                        .with(tokens));
+                        .with(tokens, clock.instant()));
         return tokens.refreshToken().isEmpty()
                 ? response.put(
                         "expiresIn",
-                        Duration.between(clock.instant(), tokens.expiry()).toSeconds())
+                        Math.min(
+                                Duration.between(clock.instant(), tokens.expiry())
+                                        .toSeconds(),
+                                TokenRefresher.CONFIRMATION_INTERVAL.toSeconds()))
                 : response;
     }
 

@@ -2,9 +2,6 @@ package io.davit.console;
 
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
-import io.davit.model.json.Json;
-import io.davit.storage.Entry;
-import io.davit.storage.Store;
 import java.time.Clock;
 import java.time.Duration;
 
@@ -14,16 +11,15 @@ import java.time.Duration;
  */
 final class PendingLoginEncryptor {
 
-    private static final String ENCRYPTION_KEY_PATH = ConsoleStorage.KEY_PREFIX + "login-key";
     private static final Duration LIFETIME = Duration.ofMinutes(15);
 
-    private final Store store;
+    private final ServerKey key;
     private final Clock clock;
 
     private record ExpiringLogin(String login, long notAfter) {}
 
     PendingLoginEncryptor(ConsoleStorage storage) {
-        this.store = storage.store();
+        this.key = new ServerKey(storage.store());
         this.clock = storage.clock();
     }
 
@@ -44,10 +40,6 @@ final class PendingLoginEncryptor {
     }
 
     private JsonEncryptor encryptor() {
-        Entry stored = store.get(ENCRYPTION_KEY_PATH).orElseGet(() -> {
-            store.compareAndSet(ENCRYPTION_KEY_PATH, 0, Json.bytes(Json.object().put("key", RandomSecrets.newToken())));
-            return store.get(ENCRYPTION_KEY_PATH).orElseThrow();
-        });
-        return new JsonEncryptor(Json.parse(stored.value()).path("key").asString());
+        return new JsonEncryptor(key.get());
     }
 }

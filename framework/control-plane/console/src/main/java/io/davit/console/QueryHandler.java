@@ -22,4 +22,9 @@ public interface QueryHandler {
     default boolean explains() {
         return true;
     }
+
+    /** Returns whether the server is an application's, which has neither the {@code davit} command nor its flags. */
+    default boolean isApplication() {
+        return false;
+    }
 }

@@ -1,7 +1,11 @@
 package io.davit.console;
 
+import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.Frontend.Visit;
 import io.davit.apiserver.security.Frontend.Visitor;
+import io.davit.apiserver.security.Identity;
+import io.davit.apiserver.security.SavedCredentials;
+import io.davit.console.ExpiringSecretStore.StoredSession;
 import io.davit.model.json.Json;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -35,18 +39,37 @@ final class SessionManager {
 
     private final ExpiringSecretStore store;
     private final Optional<TokenRefresher> refresher;
+    private final List<Authenticator> authenticators;
     private final boolean secure;
 
     /** Differs between clusters, so that consoles on the same host do not conflict. */
     private final String cookieName;
 
-    /** @param secure whether the page is served over TLS */
-    SessionManager(ConsoleStorage storage, @Nullable IdentityProvider provider, boolean secure) {
+    /**
+     * @param authenticators verify credentials other than tokens and certificates
+     * @param secure whether the page is served over TLS
+     */
+    SessionManager(
+            ConsoleStorage storage,
+            @Nullable IdentityProvider provider,
+            List<Authenticator> authenticators,
+            boolean secure) {
+        this.authenticators = authenticators;
         this.store = new ExpiringSecretStore(storage, "sessions", SESSION_LIFETIME);
         this.refresher = Optional.ofNullable(provider).map(each -> new TokenRefresher(store, each, storage.clock()));
         this.cookieName = (secure ? "__Host-" : "") + "davit-console-"
                 + storage.clusterId().substring(0, 8);
         this.secure = secure;
+    }
+
+    /** Returns the session for an authenticated request, with what is needed to verify its user again. Blocks. */
+    Session sessionOf(Visit visit, Visitor visitor) {
+        Session session = Session.of(visitor);
+        if (session.hasToken() || session.hasCertificate()) {
+            return session;
+        }
+        Session saved = session.with(SavedCredentials.of(visit));
+        return verifyCredentials(saved).isPresent() ? saved : session;
     }
 
     /** Creates a session, sets its cookie and returns the response with its key. Blocks. */
@@ -89,6 +112,11 @@ final class SessionManager {
         return Optional.of(TOKEN_PREFIX + cookie + "." + key);
     }
 
+    /** Returns a random token that has the form of a session secret, but no session. */
+    static String newSecret() {
+        return TOKEN_PREFIX + RandomSecrets.newToken();
+    }
+
     /** Returns whether a bearer token has the form of a session secret. */
     static boolean isSessionSecret(String token) {
         return token.startsWith(TOKEN_PREFIX);
@@ -104,6 +132,35 @@ final class SessionManager {
                 .flatMap(stored -> stored.session().tokens() == null
                         ? Optional.of(stored.session().visitor())
                         : refresher.flatMap(each -> each.resolveUser(secret, stored)));
+    }
+
+    /**
+     * Returns the current identity of a session without a token. A session whose credentials are rejected ends, so that
+     * an old password does not lock the account. Blocks.
+     */
+    Optional<Identity> identify(String secret) {
+        Session session = store.find(secret).map(StoredSession::session).orElse(null);
+        if (session == null || session.hasToken() || session.dependsOnProxy()) {
+            return Optional.empty();
+        }
+        if (session.hasCertificate()) {
+            return Optional.of(Identity.of(session.visitor().caller()));
+        }
+        Optional<Identity> identity = verifyCredentials(session);
+        if (identity.isEmpty() && store.consume(secret).isPresent()) {
+            LOG.info(
+                    "ended a console session whose credentials were rejected user={}",
+                    session.visitor().caller().name());
+        }
+        return identity;
+    }
+
+    private Optional<Identity> verifyCredentials(Session session) {
+        return Optional.ofNullable(session.credentials())
+                .map(credentials -> credentials.verify(authenticators))
+                .filter(identity -> identity.caller()
+                        .name()
+                        .equals(session.visitor().caller().name()));
     }
 
     private static String extractKeyFromSubprotocol(HttpHeaders headers) {

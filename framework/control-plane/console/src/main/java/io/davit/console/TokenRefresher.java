@@ -13,16 +13,20 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the ID tokens of sessions valid. A provider may accept each refresh token only once, so a request records its
+ * Keeps the ID tokens of sessions valid, and has the provider confirm their accounts. A provider may accept each refresh token only once, so a request records its
  * attempt in the session first, and other requests on any server wait for the result.
  */
 final class TokenRefresher {
 
     private static final Logger LOG = LoggerFactory.getLogger(TokenRefresher.class);
+
+    /** With the interval at which open streams are checked, this ends a session within a minute of its account. */
+    static final Duration CONFIRMATION_INTERVAL = Duration.ofSeconds(45);
 
     /** Keeps a token from expiring between the decision not to refresh it and its verification. */
     private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(10);
@@ -70,9 +74,8 @@ final class TokenRefresher {
             Session session = read.get().session();
             Tokens tokens = Objects.requireNonNull(session.tokens());
             Instant now = clock.instant();
-            if (tokens.refreshToken().isEmpty()
-                    || now.plus(EXPIRY_MARGIN).isBefore(tokens.expiry())
-                    || !tokens.equals(first.session().tokens())) {
+            if (!isDue(tokens, session.confirmed(), now)
+                    || !Objects.equals(session.confirmed(), first.session().confirmed())) {
                 return Optional.of(tokens);
             }
             RefreshAttempt attempt = session.refresh();
@@ -92,11 +95,19 @@ final class TokenRefresher {
         return Optional.empty();
     }
 
+    private static boolean isDue(Tokens tokens, @Nullable Instant confirmed, Instant now) {
+        boolean isUnconfirmed = confirmed == null || !now.isBefore(confirmed.plus(CONFIRMATION_INTERVAL));
+        return tokens.refreshToken().isEmpty()
+                ? isUnconfirmed && tokens.accessToken() != null
+                : isUnconfirmed || !now.plus(EXPIRY_MARGIN).isBefore(tokens.expiry());
+    }
+
     /** Returns empty if the session has changed or ended in the meantime. */
     private Optional<Tokens> refresh(String secret, StoredSession locked, Tokens tokens) {
         try {
             Tokens refreshed = provider.refresh(tokens);
-            if (store.replace(secret, locked, locked.session().with(refreshed)).isPresent()) {
+            if (store.replace(secret, locked, locked.session().with(refreshed, clock.instant()))
+                    .isPresent()) {
                 return Optional.of(refreshed);
             }
             if (store.find(secret).isEmpty()) {

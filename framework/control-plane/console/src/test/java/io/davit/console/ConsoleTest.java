@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.aggregation.TrustedProxies;
+import io.davit.apiserver.security.Credentials;
 import io.davit.apiserver.security.Identity;
+import io.davit.await.Await;
 import io.davit.model.json.Json;
 import io.davit.pki.ClientTls;
+import io.davit.pki.FrontProxy;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.registry.request.Caller;
@@ -17,16 +21,27 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Signing in, and what a session and another site may do, over HTTP. */
@@ -37,6 +52,11 @@ class ConsoleTest {
     private static final String QUERY_PATH = "/console/ask/who";
     private static final String SESSION_PATH = "/console/session";
     private static final Set<String> VALID_TOKENS = ConcurrentHashMap.newKeySet();
+
+    private static final Keyring PROXY_KEYS = Keyring.inMemory(HostNames.of(List.of("proxy")), Clock.systemUTC());
+
+    /** The group of the account, by the value of a header. Null stands for an outage. */
+    private static final Map<String, @Nullable String> ACCOUNTS = Collections.synchronizedMap(new HashMap<>());
 
     private static Store store;
     private static Keyring keyring;
@@ -49,12 +69,16 @@ class ConsoleTest {
         keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         store = MemoryStore.create();
         DavitServerOptions options = DavitServerOptions.of(store, keyring)
-                .withAuthenticators(List.of(credentials ->
-                        VALID_TOKENS.contains(credentials.token()) ? Identity.of(Caller.of("jane")) : null));
+                .withProxies(TrustedProxies.usual(List.of(PROXY_KEYS.authority())))
+                .withAuthenticators(List.of(
+                        credentials ->
+                                VALID_TOKENS.contains(credentials.token()) ? Identity.of(Caller.of("jane")) : null,
+                        ConsoleTest::identifyByHeader));
         server = DavitServer.start(Console.addTo(
                 options,
-                (topic, query, visitor) ->
-                        Json.object().put("user", visitor.caller().name())));
+                (topic, query, visitor) -> topic.equals("api")
+                        ? Json.object().put("status", readStatus("Authorization", "Bearer " + visitor.token()))
+                        : Json.object().put("user", visitor.caller().name())));
         browserClient = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(List.of(keyring.authority()), null))
                 .build();
@@ -65,7 +89,7 @@ class ConsoleTest {
 
     @AfterAll
     static void stop() {
-        browserClient.close();
+        browserClient.shutdownNow();
         adminClient.close();
         server.close();
         store.close();
@@ -161,6 +185,103 @@ class ConsoleTest {
                 .isEqualTo(401);
         assertThat(send(browserClient, "GET", QUERY_PATH, session).statusCode()).isEqualTo(401);
         assertThat(send(browserClient, "GET", SESSION_PATH, session).body()).contains("\"signedIn\":false");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Authorization, Basic amFuZTpzZWNyZXQ=", "X-Api-Key, janes-key", "Cookie, login=jane"})
+    void sessionFollowsItsAccountAndEndsWithIt(String header, String value) {
+        ACCOUNTS.put(value, "system:masters");
+        String code = Json.parse(send(browserClient, "POST", Console.SIGN_IN_CODE_PATH, header, value)
+                        .body())
+                .path("code")
+                .asString();
+        List<String[]> sessions = List.of(
+                sessionHeaders(signInWithCode(code)),
+                sessionHeaders(send(browserClient, "POST", SESSION_PATH, header, value)));
+
+        for (String[] session : sessions) {
+            assertThat(readStatus(session)).isEqualTo(200);
+            ACCOUNTS.put(value, null);
+            assertThat(readStatus(session)).as("during an outage").isEqualTo(401);
+            ACCOUNTS.put(value, "interns");
+            assertThat(readStatus(session)).as("in another group").isEqualTo(403);
+            ACCOUNTS.remove(value);
+            assertThat(send(browserClient, "GET", QUERY_PATH, session).statusCode())
+                    .isEqualTo(401);
+            ACCOUNTS.put(value, "system:masters");
+            assertThat(readStatus(session))
+                    .as("with a new account of that name")
+                    .isEqualTo(401);
+        }
+    }
+
+    @Test
+    void sessionOfAProxysUserOnlyWorksThroughTheProxy() {
+        try (HttpClient proxy = HttpClient.newBuilder()
+                .sslContext(ClientTls.trusting(
+                        List.of(keyring.authority()), PROXY_KEYS.client(FrontProxy.CLIENT, List.of())))
+                .build()) {
+            String[] user = {"X-Remote-User", "jane", "X-Remote-Group", "system:masters"};
+            String[] session = sessionHeaders(send(proxy, "POST", SESSION_PATH, user));
+            String[] both = Stream.of(user, session).flatMap(Stream::of).toArray(String[]::new);
+
+            assertThat(send(proxy, "GET", "/console/ask/api", both).body()).contains("\"status\":200");
+            assertThat(readStatus(session)).isEqualTo(401);
+            assertThat(send(proxy, "POST", Console.SIGN_IN_CODE_PATH, user).body())
+                    .contains("issues no code");
+        }
+    }
+
+    @Test
+    void sessionEndsWhenTheCaOfItsCertificateIsRemoved() {
+        try (Store shared = MemoryStore.create();
+                HttpClient jane = HttpClient.newBuilder()
+                        .sslContext(ClientTls.trusting(List.of(keyring.authority()), PROXY_KEYS.administrator()))
+                        .build()) {
+            DavitServerOptions options = DavitServerOptions.of(shared, keyring);
+            QueryHandler none = (topic, query, visitor) -> Json.object();
+            String[] session;
+            try (DavitServer before = DavitServer.start(
+                    Console.addTo(options.withClientAuthorities(List.of(PROXY_KEYS.authority())), none))) {
+                session = sessionHeaders(send(jane, "POST", before.url() + SESSION_PATH));
+                assertThat(send(browserClient, "GET", before.url() + CONFIG_MAPS_PATH, session)
+                                .statusCode())
+                        .isEqualTo(200);
+            }
+            try (DavitServer after = DavitServer.start(Console.addTo(options, none))) {
+                assertThat(send(browserClient, "GET", after.url() + CONFIG_MAPS_PATH, session)
+                                .statusCode())
+                        .isEqualTo(401);
+            }
+        }
+    }
+
+    /** Not in the default tier, because it waits for the periodic check. */
+    @Tag("e2e")
+    @ParameterizedTest
+    @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
+    void closesOnlyTheWatchesOfAnEndedSession(HttpClient.Version version) {
+        Map<String, CompletableFuture<?>> watches = new HashMap<>();
+        for (String key : List.of("stays", "leaves")) {
+            ACCOUNTS.put(key, "system:masters");
+            HttpRequest watch = HttpRequest.newBuilder(server.url().resolve(CONFIG_MAPS_PATH + "?watch=true"))
+                    .version(version)
+                    .headers(sessionHeaders(send(browserClient, "POST", SESSION_PATH, "X-Api-Key", key)))
+                    .build();
+            HttpResponse<Stream<String>> response = browserClient
+                    .sendAsync(watch, HttpResponse.BodyHandlers.ofLines())
+                    .join();
+            assertThat(response.statusCode()).isEqualTo(200);
+            watches.put(
+                    key,
+                    CompletableFuture.supplyAsync(
+                            response.body()::count, task -> Thread.ofVirtual().start(task)));
+        }
+
+        ACCOUNTS.remove("leaves");
+        Await.atMost(Duration.ofMinutes(1)).until(Objects.requireNonNull(watches.get("leaves"))::isDone);
+
+        assertThat(watches.get("stays")).isNotDone();
     }
 
     @Test
@@ -286,6 +407,19 @@ class ConsoleTest {
                 0,
                 (topic, query, visitor) -> Json.object(),
                 issuedCodes::add);
+    }
+
+    private static @Nullable Identity identifyByHeader(Credentials credentials) {
+        return Stream.of("Authorization", "X-Api-Key", "Cookie")
+                .flatMap(name -> credentials.headers().getOrEmpty(name).stream())
+                .filter(ACCOUNTS::containsKey)
+                .map(value -> Identity.of(Caller.of("jane", Objects.requireNonNull(ACCOUNTS.get(value), "outage"))))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static int readStatus(String... headers) {
+        return send(browserClient, "GET", CONFIG_MAPS_PATH, headers).statusCode();
     }
 
     private static String requestCode() {

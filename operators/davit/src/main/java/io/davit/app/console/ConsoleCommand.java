@@ -90,9 +90,12 @@ public final class ConsoleCommand implements Callable<Integer> {
             RawApiClient.ApiResponse response = api.post(Console.SIGN_IN_CODE_PATH);
             if (!response.isOk()) {
                 throw new CommandException(
-                        response.code() == 401
-                                ? api.server() + " rejected the kubeconfig's credentials"
-                                : api.server() + " has no built-in console: run davit console to serve one locally");
+                        switch (response.code()) {
+                            case 401 -> api.server() + " rejected the kubeconfig's credentials";
+                            case 409 -> response.message();
+                            default ->
+                                api.server() + " has no built-in console: run davit console to serve one locally";
+                        });
             }
             print(response.body().path("code").asString());
         }

@@ -26,4 +26,9 @@ record ApplicationQueries(ObjectProvider<DavitServer> server, ObjectProvider<Hos
     public boolean explains() {
         return false;
     }
+
+    @Override
+    public boolean isApplication() {
+        return true;
+    }
 }

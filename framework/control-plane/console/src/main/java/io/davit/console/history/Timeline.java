@@ -198,18 +198,20 @@ public final class Timeline {
                 .orElse(null);
     }
 
-    /**
-     * Requires the permission needed to read the same data directly: {@code get} for a single object, otherwise {@code
-     * list}.
-     */
+    /** Requires a permission with which the same data can be read directly: {@code list}, or {@code get} for one object. */
     private boolean canRead(Caller caller, Filter filter, ObjectKey objectKey) {
+        return isAllowed(caller, "list", objectKey, "")
+                || (!filter.name().isEmpty() && isAllowed(caller, "get", objectKey, filter.name()));
+    }
+
+    private boolean isAllowed(Caller caller, String verb, ObjectKey objectKey, String name) {
         Action action = new Action.OnResource(
-                filter.name().isEmpty() ? "list" : "get",
+                verb,
                 objectKey.storedResource().resource().group(),
                 objectKey.storedResource().resource().resource(),
                 "",
                 objectKey.namespace(),
-                filter.name());
+                name);
         return authorizationCache.computeIfAbsent(
                 action, unused -> registry.authorizer().decide(caller, action).allowed());
     }

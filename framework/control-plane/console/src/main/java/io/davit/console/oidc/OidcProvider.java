@@ -140,15 +140,31 @@ public final class OidcProvider implements IdentityProvider {
     public Tokens refresh(Tokens tokens) {
         TrustedIssuer issuer = requireIssuer(Reason.UNAUTHORIZED);
         ClientRegistration registration = Discovery.toClientRegistration(issuer, settings);
+        if (tokens.refreshToken().isEmpty()) {
+            if (!isAccepted(issuer, registration, Objects.requireNonNull(tokens.accessToken()))) {
+                throw new ApiException(Reason.UNAUTHORIZED, settings.issuer() + " rejected the access token");
+            }
+            return tokens;
+        }
         OAuth2AccessTokenResponse response = new TokenClient(issuer).refresh(registration, tokens.refreshToken());
         if (!(response.getAdditionalParameters().get(OidcParameterNames.ID_TOKEN) instanceof String encoded)) {
-            throw new ApiException(Reason.UNAUTHORIZED, "the provider's refresh response has no ID token");
+            // A new ID token is optional (OpenID Connect Core, section 12.2). The session then ends with the old one.
+            String next = response.getRefreshToken() == null
+                    ? tokens.refreshToken()
+                    : response.getRefreshToken().getTokenValue();
+            return new Tokens(tokens.subject(), tokens.idToken(), tokens.expiry(), next, null);
         }
         Jwt refreshed = new IdTokenDecoder(issuer, registration, clock).decodeUnverified(encoded);
         if (!tokens.subject().equals(refreshed.getSubject())) {
             throw new ApiException(Reason.UNAUTHORIZED, "the refreshed ID token has another subject");
         }
-        return toTokens(tokens.subject(), refreshed, response.getRefreshToken());
+        return toTokens(tokens.subject(), refreshed, response.getRefreshToken(), null);
+    }
+
+    private static boolean isAccepted(TrustedIssuer issuer, ClientRegistration registration, String accessToken) {
+        return Discovery.findEndpoint(registration, "userinfo_endpoint")
+                .filter(endpoint -> new TokenClient(issuer).servesUserInfo(endpoint, accessToken))
+                .isPresent();
     }
 
     @Override
@@ -191,12 +207,14 @@ public final class OidcProvider implements IdentityProvider {
         }
     }
 
-    private static Tokens toTokens(String subject, OAuth2Token idToken, @Nullable OAuth2Token refreshToken) {
+    private static Tokens toTokens(
+            String subject, OAuth2Token idToken, @Nullable OAuth2Token refreshToken, @Nullable String accessToken) {
         return new Tokens(
                 subject,
                 idToken.getTokenValue(),
                 Objects.requireNonNull(idToken.getExpiresAt()),
-                refreshToken == null ? "" : refreshToken.getTokenValue());
+                refreshToken == null ? "" : refreshToken.getTokenValue(),
+                accessToken);
     }
 
     private Tokens exchangeCode(PendingLogin pending, OAuth2AuthorizationResponse response) {
@@ -208,7 +226,7 @@ public final class OidcProvider implements IdentityProvider {
                         OidcParameterNames.NONCE, pending.nonce(),
                         PkceParameterNames.CODE_VERIFIER, pending.codeVerifier()))
                 .build();
-        // The UserInfo endpoint is not called: the server identifies users by the ID token alone.
+        // The server identifies users by the ID token alone, so the UserInfo endpoint adds no claims.
         OidcAuthorizationCodeAuthenticationProvider provider = new OidcAuthorizationCodeAuthenticationProvider(
                 new TokenClient(issuer)::exchangeCode, user -> new DefaultOidcUser(List.of(), user.getIdToken()));
         provider.setJwtDecoderFactory(client -> new IdTokenDecoder(issuer, client, clock));
@@ -218,11 +236,24 @@ public final class OidcProvider implements IdentityProvider {
                             registration, new OAuth2AuthorizationExchange(request, response)));
             OidcUser user = (OidcUser)
                     Objects.requireNonNull(Objects.requireNonNull(result).getPrincipal());
-            return toTokens(user.getName(), user.getIdToken(), result.getRefreshToken());
+            String accessToken = Objects.requireNonNull(result.getAccessToken()).getTokenValue();
+            boolean isNeeded = result.getRefreshToken() == null && canConfirmAccount(issuer, registration, accessToken);
+            return toTokens(user.getName(), user.getIdToken(), result.getRefreshToken(), isNeeded ? accessToken : null);
         } catch (OAuth2AuthenticationException e) {
             throw new ApiException(
                     Reason.UNAUTHORIZED,
                     "the response of " + settings.issuer() + " is invalid: " + TokenClient.formatError(e.getError()));
+        }
+    }
+
+    /** The UserInfo endpoint is optional, and may be on a host that this server cannot reach. */
+    private static boolean canConfirmAccount(
+            TrustedIssuer issuer, ClientRegistration registration, String accessToken) {
+        try {
+            return isAccepted(issuer, registration, accessToken);
+        } catch (ApiException e) {
+            LOG.warn("a console session will last as long as its ID token reason={}", e.message());
+            return false;
         }
     }
 

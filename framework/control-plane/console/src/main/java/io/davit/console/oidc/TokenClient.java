@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.function.Function;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
@@ -38,7 +39,7 @@ import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 
-/** Calls a provider's token and revocation endpoints, trusting the issuer's CA. Failures are thrown as {@link ApiException}. */
+/** Calls a provider's token, UserInfo and revocation endpoints, trusting the issuer's CA. Failures are thrown as {@link ApiException}. */
 final class TokenClient {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -61,6 +62,19 @@ final class TokenClient {
         OAuth2RefreshTokenGrantRequest request =
                 new OAuth2RefreshTokenGrantRequest(client, unused, new OAuth2RefreshToken(token, null));
         return requestTokens(new RestClientRefreshTokenTokenResponseClient(), request);
+    }
+
+    /** Returns whether the UserInfo endpoint accepts an access token. Only a client error rejects it (RFC 6750). */
+    boolean servesUserInfo(String endpoint, String accessToken) {
+        HttpStatusCode status = withRestClient(rest -> rest.get()
+                .uri(URI.create(endpoint))
+                .headers(headers -> headers.setBearerAuth(accessToken))
+                .exchangeForRequiredValue((request, response) -> response.getStatusCode()));
+        if (!status.is2xxSuccessful()
+                && (!status.is4xxClientError() || status.isSameCodeAs(HttpStatus.TOO_MANY_REQUESTS))) {
+            throw new ApiException(Reason.SERVICE_UNAVAILABLE, endpoint + " responded with status " + status.value());
+        }
+        return status.is2xxSuccessful();
     }
 
     /** Revokes a token (RFC 7009), for which Spring Security has no client. */
@@ -105,7 +119,7 @@ final class TokenClient {
         });
     }
 
-    /** Uses a new connection, because calls are minutes apart and the CA can change between them. */
+    /** Uses a new connection, because calls are rare and the CA can change between them. */
     private <T> T withRestClient(Function<RestClient, T> request) {
         try (HttpClient http = EnvironmentProxy.SYSTEM
                 .configure(HttpClient.newBuilder())

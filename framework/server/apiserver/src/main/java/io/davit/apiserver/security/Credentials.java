@@ -47,6 +47,11 @@ public final class Credentials {
                 unused -> {});
     }
 
+    /** Creates credentials that consist of headers other than a bearer token. */
+    static Credentials withoutConnection(String path, HttpHeaders headers) {
+        return new Credentials(null, headers, path, "", Identity.SERVER_AUDIENCES, unused -> {});
+    }
+
     /** Creates credentials for the token of a TokenReview. */
     static Credentials forTokenReview(String token, List<String> audiences, Consumer<String> rejections) {
         return new Credentials(

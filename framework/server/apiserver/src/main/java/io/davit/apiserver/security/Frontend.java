@@ -38,7 +38,7 @@ public interface Frontend {
      * An authenticated client.
      *
      * @param token the client's bearer token; empty if it presented none
-     * @param notAfter the expiry of its certificate; {@link Instant#MAX} if it presented none
+     * @param notAfter the expiry of the certificate that names the user; {@link Instant#MAX} without one, as behind a proxy
      */
     record Visitor(Caller caller, String token, Instant notAfter) {
 

@@ -9,6 +9,7 @@ import io.davit.apiserver.status.Statuses;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
@@ -74,9 +75,10 @@ public final class FrontendFilter implements WebFilter {
             return null;
         }
         X509Certificate certificate = credentials.certificate();
+        boolean isCertified = certificate != null && identity.equals(X509Authenticator.identityOf(certificate));
         return new Visitor(
                 identity.caller(),
                 credentials.token(),
-                certificate == null ? Instant.MAX : certificate.getNotAfter().toInstant());
+                isCertified ? Objects.requireNonNull(certificate).getNotAfter().toInstant() : Instant.MAX);
     }
 }
