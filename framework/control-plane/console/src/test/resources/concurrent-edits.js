@@ -1,7 +1,7 @@
 // Makes two random edits of a random object, merges them, and checks the result entry by entry. Each entry has an ID, so the check needs no diff.
 globalThis.checkConcurrentEdits = async (firstSeed, count) => {
   const { merge } = await import('./model/merge.js');
-  const { mergePatch, pathText, same } = await import('./model/changes.js');
+  const { pathText, same } = await import('./model/changes.js');
 
   // Each collection has a path, and builds the entry for an ID and a value. Those without a key are merged by position.
   const container = ['spec', 'containers', 0];
@@ -27,9 +27,6 @@ globalThis.checkConcurrentEdits = async (firstSeed, count) => {
     });
     return object;
   };
-  const patched = (target, patch) => (patch === null || typeof patch !== 'object' || Array.isArray(patch) ? patch
-    : Object.fromEntries(Object.entries({ ...target, ...patch }).filter(([, value]) => value !== null)
-      .map(([name, value]) => [name, name in patch ? patched(target?.[name], value) : value])));
 
   const totals = { failures: [], merged: 0, collided: 0 };
   for (let seed = firstSeed; seed < firstSeed + count; seed++) {
@@ -52,8 +49,7 @@ globalThis.checkConcurrentEdits = async (firstSeed, count) => {
     });
     const [mine, theirs] = [edit('my'), edit('their')];
     const latest = toObject(theirs);
-    const { merged, collisions } = merge(toObject(base), toObject(mine), latest);
-    const saved = patched(latest, mergePatch(latest, merged));
+    const { merged: saved, collisions } = merge(toObject(base), toObject(mine), latest);
 
     collections.forEach((collection, index) => {
       const { path, isMap, key, entry = (id, value) => [id, value] } = collection;

@@ -128,14 +128,14 @@ class ConsoleInBrowserTest extends ConsoleBrowserTestBase {
                 .configMaps()
                 .inNamespace("shop")
                 .withName("theme")
-                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"data\": {\"size\": \"large\"}}");
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"data\": {\"size\": \"large\", \"color\": \"red\"}}");
         browser.press(CONTROL + "s");
-        browser.awaitText("dialog", "The object has changed in the meantime");
+        browser.awaitText("dialog", "The object was changed in the meantime");
         browser.awaitText("dialog ins", "large");
         browser.checkAccessibility("conflict");
         browser.click("dialog button", "Apply mine on top");
         browser.awaitText("dialog", "accepted this in a dry run");
-        assertThat(configMapData("theme")).containsEntry("color", "blue");
+        assertThat(configMapData("theme")).containsEntry("color", "red");
         browser.click("dialog button", "Save");
         browser.awaitAbsent("dialog");
         assertThat(configMapData("theme")).isEqualTo(Map.of("color", "green", "size", "large"));
@@ -176,9 +176,7 @@ class ConsoleInBrowserTest extends ConsoleBrowserTestBase {
                 """);
 
         String rejected = "The aliases in the YAML expand to too much data.";
-        assertThat(found.values())
-                .map(JsonNode::asString)
-                .containsExactly("[1]", "{\"<<\":{\"c\":1}}", rejected, rejected);
+        assertThat(found.values()).map(JsonNode::asString).containsExactly("[1]", "{\"c\":1}", rejected, rejected);
     }
 
     @Test
@@ -189,8 +187,8 @@ class ConsoleInBrowserTest extends ConsoleBrowserTestBase {
                   const pod = (...containers) => ({ metadata: {}, spec: { containers } });
                   const [base, mine] = ['1', '2'].map(image => pod({ name: 'a', image }));
                   return [
-                    c.mergePatch(odd, y.fromYaml(y.toYaml(odd))),
-                    c.mergePatch(odd, { metadata: {}, data: { at: odd.data.at } }).data,
+                    c.changesBetween(odd, y.fromYaml(y.toYaml(odd))),
+                    c.changesBetween(odd, { metadata: {}, data: { at: odd.data.at } }).map(change => change.path[1]),
                     m.merge(base, mine, pod({ name: 'new' }, { name: 'a', image: '1', tty: true })).merged.spec.containers,
                     y.fromYaml('metadata: {}\\nmodes: [0644, 420, 0]').modes,
                   ].map(each => JSON.stringify(each));
@@ -199,8 +197,8 @@ class ConsoleInBrowserTest extends ConsoleBrowserTestBase {
 
         assertThat(found.values().stream().map(each -> each.asString().replace('"', '\'')))
                 .containsExactly(
-                        "{}",
-                        "{'__proto__':null,'constructor':null}",
+                        "[]",
+                        "['__proto__','constructor']",
                         "[{'name':'new'},{'name':'a','image':'2','tty':true}]",
                         "[420,420,0]");
     }

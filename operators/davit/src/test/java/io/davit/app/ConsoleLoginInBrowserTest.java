@@ -138,6 +138,20 @@ class ConsoleLoginInBrowserTest {
                 signIn();
 
                 browser.awaitText(".table tr", "theme");
+                browser.navigateTo("object/configmaps/default/theme/yaml");
+                browser.pasteInEditor("kind: ConfigMap", "kind: ConfigMap\ndata: {port: 8080}");
+                browser.click("button", "Review changes");
+                browser.awaitText("dialog .problem", "data.port must be a string");
+                browser.click("dialog button", "Cancel");
+                browser.pasteInEditor("8080", "http");
+                try (KubernetesClient cluster = client(kubeconfig)) {
+                    var theme = cluster.configMaps().inNamespace("default").withName("theme");
+                    theme.edit(old -> old.edit().addToData("their", "change").build());
+                    browser.click("button", "Review changes");
+                    browser.click("dialog button", "Save");
+                    browser.awaitAbsent("dialog");
+                    assertThat(theme.get().getData()).containsOnlyKeys("port", "their");
+                }
                 browser.open(console.url() + "#/list/secrets?ns=default");
                 browser.awaitText(".problem", "acme:jane");
                 browser.click("button.user", "acme:jane");
@@ -153,7 +167,7 @@ class ConsoleLoginInBrowserTest {
 
     /** The issuer denies {@code offline_access}, and issues no refresh token to a public client. */
     @Test
-    void renewsLoginSilentlyWithoutRefreshToken() {
+    void renewsLoginSilentlyWithoutRefreshTokenAndKeepsDrafts() {
         try (RunningConsole console = new RunningConsole(
                 "--kubeconfig=" + caFile.resolveSibling("data/kubeconfig"),
                 "--oidc-issuer-url=" + issuer.url(),
@@ -169,11 +183,16 @@ class ConsoleLoginInBrowserTest {
             browser.click("button", SIGN_IN_BUTTON_TEXT);
             awaitElement("#username");
             enterPassword();
+            browser.click(".table a", "theme");
+            browser.click(".tabs a", "YAML");
+            browser.pasteInEditor("kind: ConfigMap", "kind: ConfigMap\ndata: {my: draft}");
+            browser.executeScript("window.previous = true");
 
             Await.atMost(Duration.ofMinutes(2))
                     .until(() -> issuer.idTokenGrants().size() == 2);
-            awaitElement(".table");
-            browser.awaitText(".table tr", "theme");
+            browser.awaitExpression(
+                    "!window.previous && document.querySelector('textarea')?.value.includes('my: draft')");
+            browser.click("button", "Discard");
             assertThat(issuer.idTokenGrants()).containsOnly("authorization_code");
             browser.open("about:blank");
         }
@@ -242,7 +261,7 @@ class ConsoleLoginInBrowserTest {
                     {apiVersion: v1, kind: ConfigMap, metadata: {name: theme, namespace: default}}
                     ---
                     {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: dev, namespace: default},
-                     rules: [{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch]}]}
+                     rules: [{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, patch]}]}
                     ---
                     {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: dev, namespace: default},
                      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: dev},

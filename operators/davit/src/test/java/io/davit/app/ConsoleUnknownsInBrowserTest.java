@@ -6,8 +6,11 @@ import io.davit.admin.client.ClientConfig;
 import io.davit.admin.client.RawApiClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The console's views do not present what they cannot know as absent, empty or live. */
@@ -84,6 +87,70 @@ class ConsoleUnknownsInBrowserTest extends ConsoleBrowserTestBase {
     }
 
     @Test
+    void loadsAViewThatIsFirstOpenedDuringAnOutage() {
+        long revision = apply(configMap("patient", "{waits: long}"));
+        browser.sendDevToolsCommand("Network.enable", Map.of());
+
+        for (String view :
+                List.of("object/configmaps/shop/patient?at=" + revision, "search?q=patient", "create/secrets")) {
+            browser.open("about:blank");
+            browser.open(serverProcess.consoleUrl() + "#/list/nodes");
+            browser.awaitText(".table a", "");
+            browser.sendDevToolsCommand("Network.setBlockedURLs", Map.of("urls", List.of("*")));
+            browser.navigateTo(view);
+            browser.awaitText(".problem", "The server cannot be reached");
+            browser.sendDevToolsCommand("Network.setBlockedURLs", Map.of("urls", List.of()));
+
+            browser.awaitText(".facts, .simple, textarea", "");
+            browser.awaitAbsent(".problem");
+        }
+    }
+
+    @Test
+    void showsNoCountWhileATileLoads() {
+        browser.navigateTo("timeline");
+        browser.executeScript("""
+                const original = window.fetch;
+                const released = new Promise(resolve => (window.release = resolve));
+                window.fetch = (address, options) => (address.includes('/nodes?') ? released : Promise.resolve()).then(() => original(address, options));
+                """);
+
+        browser.navigateTo("overview");
+        browser.awaitText(".tile", "Nodes");
+        assertThat(browser.innerText(".tile[href*=nodes] strong")).isEqualTo("…");
+
+        browser.executeScript("release()");
+        browser.awaitText(".tile", "Nodes1");
+    }
+
+    /** The script plays another tab, which answers only after the page has asked the server without a key. */
+    @Test
+    void aNewTabUsesAKeyThatArrivesLate() {
+        String key = browser.executeScript(
+                        "const key = sessionStorage.getItem('key'); sessionStorage.clear(); return key")
+                .asString();
+        JsonNode script = browser.sendDevToolsCommand(
+                "Page.addScriptToEvaluateOnNewDocument", Map.of("source", """
+                const original = window.fetch;
+                window.fetch = async (address, options) => {
+                  if (options?.headers?.['Davit-Console-Key'] === '') {
+                    const [sender, receiver] = [0, 1].map(() => new BroadcastChannel('davit-console'));
+                    await new Promise(resolve => { receiver.onmessage = resolve; sender.postMessage({ key: '%s' }); });
+                  }
+                  return original(address, options);
+                };
+                """.formatted(key)));
+
+        browser.open("about:blank");
+        browser.open(serverProcess.consoleUrl());
+
+        browser.awaitText("button.user", "kubernetes-admin");
+        browser.sendDevToolsCommand(
+                "Page.removeScriptToEvaluateOnNewDocument",
+                Map.of("identifier", script.path("identifier").asString()));
+    }
+
+    @Test
     void tellsATenantWhatItCannotSee(@TempDir Path directory) {
         apply("""
                 {apiVersion: v1, kind: Pod, metadata: {name: huge, namespace: shop},
@@ -107,7 +174,8 @@ class ConsoleUnknownsInBrowserTest extends ConsoleBrowserTestBase {
             browser.awaitExpression("!document.querySelector('.cards').innerText.includes('Loading')");
             assertThat(browser.innerText("main")).doesNotContain("403", "forbidden");
             browser.checkAccessibility("tenant-scheduling");
-            browser.click(".tabs a", "Events");
+            assertThat(browser.innerText(".tabs")).doesNotContain("Events");
+            browser.navigateTo("object/pods/shop/huge/events");
             browser.awaitText(".problem", "cannot list resource \"events\"");
             assertThat(browser.innerText("main")).doesNotContain("No Events");
             browser.navigateTo("backups?ns=shop");

@@ -3,6 +3,8 @@ package io.davit.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.model.json.Json;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +29,7 @@ class ConsoleWritesInBrowserTest extends ConsoleBrowserTestBase {
                 {'spec': {'template': {'spec': {'containers': [{'name': 'app', 'image': 'both:1',
                   'env': [{'name': 'THEIRS', 'value': 'b'}], 'volumeMounts': [{'name': 'data', 'mountPath': '/theirs'}]}]}}}}""");
 
-        applyMineOnTop("both changes can be kept");
+        saveBesideTheirChanges();
 
         JsonNode container = get(DEPLOYMENTS + "both").at("/spec/template/spec/containers/0");
         assertThat(container.path("env").findValuesAsString("name")).containsExactly("THEIRS", "MINE");
@@ -42,7 +44,7 @@ class ConsoleWritesInBrowserTest extends ConsoleBrowserTestBase {
         browser.pasteInEditor("- name: OLD", "- name: FIRST\n        - name: OLD");
         apply(deployment.formatted("{name: OLD}, {name: LAST}"));
 
-        applyMineOnTop("both changes can be kept");
+        saveBesideTheirChanges();
 
         assertThat(get(DEPLOYMENTS + "top")
                         .at("/spec/template/spec/containers/0/env")
@@ -149,13 +151,114 @@ class ConsoleWritesInBrowserTest extends ConsoleBrowserTestBase {
         apply("{apiVersion: v1, kind: Secret, metadata: {name: keys, namespace: shop}, data: {a: c2VjcmV0, b: Yg==}}");
 
         assertThat(rejectionOf("deployments.apps/shop/typo", "replicas: 0", "replicaz: 3"))
-                .isEqualTo("strict decoding error: unknown field \"spec.replicaz\"");
+                .isEqualTo("spec.replicaz is not a known field. Correct its name or its indentation, or remove it.");
         assertThat(rejectionOf("jobs.batch/shop/fixed", "image: one", "image: two"))
                 .isEqualTo("Job.batch \"fixed\" is invalid: spec.template.spec: field is immutable");
         assertThat(rejectionOf("secrets/shop/keys", "Yg==", "plain text"))
                 .isEqualTo("The value of b in data is not base64. To enter plain text, move it to stringData.");
-        assertThat(rejectionOf("secrets/shop/keys", "type:", "typo:"))
-                .isEqualTo("strict decoding error: unknown field \"typo\"");
+        assertThat(rejectionOf("secrets/shop/keys", "type:", "typo:")).startsWith("typo is not a known field.");
+    }
+
+    @Test
+    void namesTheFieldAndTheRemedyOfAMistake() {
+        apply(configMap("mistakes", "{port: http}"));
+        apply(deployment("mistakes", 0, "app:1").replace("name: app,", "name: app, resources: {limits: {cpu: 1}},"));
+
+        assertThat(rejectionOf("configmaps/shop/mistakes", "port: http", "port: 8080"))
+                .isEqualTo("data.port must be a string. Put the value in quotes.");
+        assertThat(rejectionOf("configmaps/shop/mistakes", "kind: ConfigMap", "kind: Service"))
+                .isEqualTo("kind must be ConfigMap here. To create or edit the Service, select its kind in the menu.");
+        assertThat(rejectionOf("deployments.apps/shop/mistakes", "replicas: 0", "replicas: '2'"))
+                .isEqualTo("spec.replicas must be a whole number. Write it without quotes or a unit.");
+        assertThat(rejectionOf("deployments.apps/shop/mistakes", "cpu: '1'", "cpu: -1"))
+                .contains("must be greater than or equal to 0");
+    }
+
+    @Test
+    void namesACollisionOfStringDataAndIgnoresLaterWritesToOtherFields() {
+        String path = "/api/v1/namespaces/shop/secrets/rotated";
+        apply(
+                "{apiVersion: v1, kind: Secret, metadata: {name: rotated, namespace: shop}, stringData: {password: old}}");
+        browser.navigateTo("object/secrets/shop/rotated/yaml");
+        browser.pasteInEditor("type: Opaque", "type: Opaque\nstringData: {password: mine}");
+        kubernetesClient
+                .secrets()
+                .inNamespace("shop")
+                .withName("rotated")
+                .patch(
+                        new PatchContext.Builder()
+                                .withPatchType(PatchType.JSON_MERGE)
+                                .withFieldManager("rotator")
+                                .build(),
+                        "{\"stringData\": {\"password\": \"theirs\"}}");
+
+        browser.click("button", "Review changes");
+        browser.awaitText("dialog", "Your values would replace theirs in data.password.");
+        browser.awaitText("dialog .problem", "in the meantime with rotator.");
+        patch(path, "{'metadata': {'labels': {'first': 'write'}}}");
+        browser.click("dialog button", "Apply mine on top");
+        browser.awaitText("dialog", "accepted this in a dry run");
+        patch(path, "{'metadata': {'labels': {'second': 'write'}}}");
+        save();
+
+        assertThat(get(path).at("/data/password").asString()).isEqualTo("bWluZQ==");
+        assertThat(get(path).at("/metadata/labels").propertyNames()).containsExactly("first", "second");
+    }
+
+    @Test
+    void masksEveryAnnotationOfASecretAndQuotesNoneOfItsText() {
+        String secret =
+                "{apiVersion: v1, kind: Secret, metadata: {name: copied, namespace: shop, annotations: {example.com/original: 'password: %s'}}, data: {name: aHVudGVy}}";
+        apply(secret.formatted("hunter1"));
+        apply(secret.formatted("hunter2"));
+
+        Map.of(
+                        "object/secrets/shop/copied", "example.com/original=(secret)",
+                        "object/secrets/shop/copied/tree", "example.com/original (secret)",
+                        "object/secrets/shop/copied/history", "example.com/original",
+                        "overview?ns=shop", "example.com/original",
+                        "search?ns=shop&q=example.com/original", "1 match",
+                        "search?ns=shop&q=hunter", "0 matches")
+                .forEach((view, text) -> {
+                    browser.navigateTo(view);
+                    browser.awaitText("main", text);
+                    assertThat(browser.innerText("main")).as(view).doesNotContain("hunter", "aHVudGVy");
+                });
+
+        browser.navigateTo("object/secrets/shop/copied/yaml");
+        browser.pasteInEditor("type: Opaque", "stringData: {password: *hunter3}");
+        browser.awaitText(".field-help .problem", "put a value in quotes");
+        assertThat(browser.innerText(".field-help")).doesNotContain("hunter");
+        browser.click("button", "Discard");
+    }
+
+    @Test
+    void restoresAFieldThatWasNull() {
+        String path = "/apis/example.com/v1/namespaces/shop/options/main";
+        installCrd("Option");
+        String option =
+                "{\"apiVersion\": \"example.com/v1\", \"kind\": \"Option\", \"metadata\": {\"name\": \"main\"}, \"spec\": {\"limit\": null}}";
+        kubernetesClient.raw(path.replace("/main", ""), "POST", option);
+        String revision = get(path).at("/metadata/resourceVersion").asString();
+        patch(path, "{'spec': {'limit': 5}, 'extra': true}");
+
+        browser.navigateTo("object/options.example.com/shop/main?at=" + revision);
+        browser.click(".heading button", "Restore this state");
+        save();
+
+        assertThat(get(path).path("spec")).hasToString("{\"limit\":null}");
+        assertThat(get(path).has("extra")).isFalse();
+    }
+
+    @Test
+    void keepsTheFocusInTheViewAfterADeletion() {
+        apply(configMap("doomed", "{}"));
+        browser.navigateTo("object/configmaps/shop/doomed");
+
+        clickAction("Delete");
+
+        browser.awaitText(".verdict", "does not exist");
+        browser.awaitExpression("document.activeElement.matches('main')");
     }
 
     @Test
@@ -172,6 +275,12 @@ class ConsoleWritesInBrowserTest extends ConsoleBrowserTestBase {
         reviewAndSave();
         assertThat(configMapData("notes")).isEqualTo(Map.of("draft", "longer"));
         browser.awaitText(".tabs [aria-current]", "YAML");
+    }
+
+    private static void saveBesideTheirChanges() {
+        browser.click("button", "Review changes");
+        browser.awaitText("dialog", "Changed by others in the meantime, and kept");
+        save();
     }
 
     private static void applyMineOnTop(String verdict) {

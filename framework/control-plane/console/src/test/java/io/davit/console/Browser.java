@@ -18,9 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -41,7 +43,7 @@ public final class Browser implements AutoCloseable {
     private static final Pattern DRIVER_STARTED_PATTERN = Pattern.compile("started successfully on port (\\d+)");
     private static final Path SCREENSHOT_DIRECTORY = Path.of("target", "screenshots");
     private static final int TIMEOUT_MILLIS = 60_000;
-    private static final int CLICK_ATTEMPTS = 5;
+    private static final int ATTEMPTS = 5;
 
     private static final List<String> CHROMIUM_FLAGS = List.of(
             "--headless",
@@ -99,7 +101,7 @@ public final class Browser implements AutoCloseable {
 
     /** The value of an expression, as soon as it is truthy. */
     public JsonNode awaitExpression(String expression, Object... arguments) {
-        JsonNode found = executeScript("""
+        JsonNode found = executeAcrossReloads("""
                 const end = Date.now() + %d;
                 return new Promise(function look(resolve) {
                   const value = %s;
@@ -113,6 +115,19 @@ public final class Browser implements AutoCloseable {
                     + "; the page has:\n" + innerText("body") + "\n" + drainConsoleErrors());
         }
         return found;
+    }
+
+    /** A script fails if its page is unloaded, as it is when another user signs in. */
+    private JsonNode executeAcrossReloads(String script, Object... arguments) {
+        for (int tried = 1; ; tried++) {
+            try {
+                return executeScript(script, arguments);
+            } catch (IllegalStateException e) {
+                if (tried == ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** Waits for a visible element that a selector matches and whose text has these words, and returns its id. */
@@ -142,7 +157,7 @@ public final class Browser implements AutoCloseable {
                 post("/element/" + awaitText(selector, expectedText) + "/click", Map.of());
                 return;
             } catch (IllegalStateException e) {
-                if (tried == CLICK_ATTEMPTS) {
+                if (tried == ATTEMPTS) {
                     throw e;
                 }
             }
@@ -178,9 +193,55 @@ public final class Browser implements AutoCloseable {
     }
 
     public void submitSignInCode(String code) {
+        awaitExpression("document.querySelector('[name=code]')");
+        executeScript("document.querySelector('details:not([open]):has([name=code]) summary')?.click()");
         click("[name=code]", "");
         press(code + ENTER);
-        awaitText(".sidebar a", "ConfigMaps");
+        awaitText(".sidebar[aria-busy=false]", "");
+    }
+
+    /**
+     * Opens each link that can be reached from the current view, and fails on a view that shows an error. Of the links
+     * that differ only in an object's name or a revision, the first one stands for all.
+     *
+     * @return the addresses that were opened
+     */
+    public List<String> openEveryLink() {
+        executeScript("""
+                const original = window.fetch;
+                Object.assign(window, { pending: 0, lastResponse: 0 });
+                window.fetch = (...request) => {
+                  pending++;
+                  return original(...request).finally(() => { pending--; lastResponse = Date.now(); });
+                };
+                """);
+        List<String> addresses = new ArrayList<>(
+                List.of(executeScript("return location.hash.slice(2)").asString()));
+        Set<String> seen = new HashSet<>();
+        List<String> errors = new ArrayList<>();
+        for (int next = 0; next < addresses.size(); next++) {
+            String address = addresses.get(next);
+            executeScript("location.hash = '#/' + arguments[0]; lastResponse = Date.now()", address);
+            JsonNode view = awaitExpression("""
+                    !pending && Date.now() - lastResponse > 150 && !document.querySelector('main').textContent.includes('Loading…') && {
+                      title: document.querySelector('h1').textContent,
+                      problems: [...document.querySelectorAll('.problem')].map(each => each.textContent),
+                      links: [...document.querySelectorAll('a')].map(each => each.hash.slice(2)),
+                    }""");
+            if (!view.path("problems").isEmpty() || view.path("title").asString().equals("Not found")) {
+                errors.add(address + " " + view.path("problems"));
+            }
+            view.path("links").values().stream()
+                    .map(JsonNode::asString)
+                    .filter(link -> !address.contains("at=") && seen.add(patternOf(link)))
+                    .forEach(addresses::add);
+        }
+        assertThat(errors).isEmpty();
+        return addresses;
+    }
+
+    private static String patternOf(String link) {
+        return link.replaceAll("^(object/[^/]+/[^/]+/)[^/?]+", "$1").replaceAll("=\\d+", "");
     }
 
     /** Selects a text as with the mouse, and types over it. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/** The page's merge of concurrent edits, in Chromium. */
+/** The page's merge of concurrent edits and its YAML parser, in Chromium. */
 @Tag("e2e")
 @SuppressWarnings("NullAway.Init")
 class MergeInBrowserTest {
@@ -63,6 +63,28 @@ class MergeInBrowserTest {
         assertThat(result.path("collided").asInt()).isGreaterThan(SEEDS / 10);
     }
 
+    /** The expected values are the output of kubectl 1.32. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            [yes, No, off, y, N, oN, ~, Null, nULL]                       | [true,false,false,true,false,"oN",null,null,"nULL"]
+            [0x20000000000001, 0X1f, -0x1F, 0o17, 017, -017, 0b11, 1_000] | [9007199254740993,31,-31,15,15,-15,3,1000]
+            [089, 1_0.5, 1e3, 1., .5, +.5, +1, 0]                         | [89,10.5,1000,1,0.5,0.5,1,0]
+            [_1, ._5, 1:30, 2026-01-01, 0x, 1e999, <<, "yes", "1_000"]    | ["_1","._5","1:30","2026-01-01","0x","1e999","<<","yes","1_000"]
+            [&a {c: 1, d: 2}, {<<: *a, c: 3}, {c: 3, <<: *a}]             | [{"c":1,"d":2},{"c":3,"d":2},{"c":1,"d":2}]
+            [{<<: [{c: 5}, {c: 6}]}, {<<: {80: a}, 80: b}, {on: 1}]       | [{"c":5},{"80":"b"},{"true":1}]
+            {"<<": {c: 1}}                                                | {"<<":{"c":1}}
+            """)
+    void readsYamlAsKubectlDoesAndWritesItBack(String yaml, String json) {
+        JsonNode found = browser.executeScript("""
+                return import('./model/yaml.js').then(({ fromYaml, toYaml }) => {
+                  const read = fromYaml(`---\\nmetadata: {}\\nspec: ${arguments[0]}\\n---\\n`);
+                  return [read, fromYaml(toYaml(read))].map(each => JSON.stringify(each.spec));
+                });
+                """, yaml);
+
+        assertThat(found.values()).map(JsonNode::asString).containsExactly(json, json);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             # original | mine | theirs | merged | collisions
@@ -76,6 +98,9 @@ class MergeInBrowserTest {
             {e: [{name: a, v: 1, w: 1}]}      | {e: [{name: a, v: 2, w: 1}]}   | {}                               | {e: [{name: a, v: 2, w: 1}]}   | spec.e[name=a]
             {}                                | {e: [{name: a, value: b}]}     | {e: [{name: a, from: c}]}        | {e: [{name: a, value: b}]}     | spec.e[name=a]
             {r: [{p: [{x: 1}]}]}              | {r: [{p: [{x: 1}, {x: 2}]}]}   | {r: [{p: [{x: 0}, {x: 1}]}]}     | {r: [{p: [{x: 0}, {x: 1}, {x: 2}]}]} | ''
+            {p: [{port: 80}]}                 | {p: [{port: 80}, {port: 53, protocol: UDP}]} | {p: [{port: 80}, {port: 53, protocol: TCP}]} | {p: [{port: 80}, {port: 53, protocol: TCP}, {port: 53, protocol: UDP}]} | ''
+            {}                                | {p: [{containerPort: 53, hostPort: 1}]} | {p: [{containerPort: 53, protocol: TCP}]} | {p: [{containerPort: 53, hostPort: 1}]} | spec.p[containerPort=53/TCP]
+            {}                                | {t: [{key: a, effect: NoExecute}]} | {t: [{key: a, effect: NoSchedule}]} | {t: [{key: a, effect: NoSchedule}, {key: a, effect: NoExecute}]} | ''
             """)
     void mergesOrReportsACollision(String original, String mine, String theirs, String merged, String collisions) {
         JsonNode found = browser.executeScript("""

@@ -21,9 +21,14 @@ import java.util.Map;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.DefaultResourceLoader;
+import org.springframework.security.authentication.ReactiveAuthenticationManager;
+import org.springframework.security.authentication.UserDetailsRepositoryReactiveAuthenticationManager;
+import org.springframework.security.core.userdetails.MapReactiveUserDetailsService;
+import org.springframework.security.core.userdetails.User;
 
 /** A standalone application from which teams order databases. It has no code for the console. */
 @Configuration(proxyBeanMethods = false)
@@ -48,6 +53,15 @@ class Shop {
             }
             return new ConfigMapBuilder().addToData("host", "db").build();
         }
+    }
+
+    @Bean
+    ReactiveAuthenticationManager members() {
+        return new UserDetailsRepositoryReactiveAuthenticationManager(
+                new MapReactiveUserDetailsService(User.withUsername("grete")
+                        .password("{noop}sésame")
+                        .roles("BLUE")
+                        .build()));
     }
 
     /** Generates the CRD and the chart as a build would, and starts the application. */
@@ -76,6 +90,7 @@ class Shop {
                         "--spring.main.banner-mode=off",
                         "--spring.main.web-application-type=none",
                         "--davit.server.port=0",
+                        "--davit.server.authentication-manager.bean-name=members",
                         "--davit.server.data=" + directory.resolve("data"));
     }
 }

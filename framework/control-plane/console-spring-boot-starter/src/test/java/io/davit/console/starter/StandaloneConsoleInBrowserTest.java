@@ -58,6 +58,9 @@ class StandaloneConsoleInBrowserTest {
                     {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: orders, namespace: red},
                      roleRef: {kind: Role, name: orders}, subjects: [{kind: Group, name: red}]}
                     ---
+                    {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: edit, namespace: blue},
+                     roleRef: {kind: ClusterRole, name: edit}, subjects: [{kind: Group, name: 'app:ROLE_BLUE'}]}
+                    ---
                     {apiVersion: example.com/v1, kind: Database, metadata: {name: payroll, namespace: blue}, spec: {size: 500}}
                     """).items().forEach(each -> admin.resource(each).create());
         }
@@ -83,7 +86,9 @@ class StandaloneConsoleInBrowserTest {
         browser.awaitText(".heading .note", "red");
         browser.click(".tile", "Databases");
         browser.click(".heading a", "Create");
-        browser.pasteInEditor("name: ''\n  namespace: red", "name: orders\nspec:\n  size: 200");
+        browser.pasteInEditor("name: ''", "name: orders");
+        browser.saveScreenshot("standalone-create");
+        browser.pasteInEditor("#size: ", "size: 200");
         browser.click("button", "Review changes");
         browser.click("dialog button", "Save");
 
@@ -102,6 +107,25 @@ class StandaloneConsoleInBrowserTest {
         browser.click("dialog button", "Save");
         browser.click(".sidebar a", "Overview");
         browser.awaitText(".tile", "all healthy");
+        assertThat(browser.openEveryLink()).anyMatch(link -> link.contains("orders/history"));
+    }
+
+    @Test
+    void aMemberSignsInWithAPasswordAndCanOpenEveryLink() {
+        browser.open(server.url() + Console.PATH);
+        browser.click("summary", "Use a one-time code");
+        assertThat(browser.innerText("main")).contains("kubectl create --raw").doesNotContain("./davit");
+        browser.saveScreenshot("standalone-sign-in");
+
+        browser.click("[name=user]", "");
+        browser.press("grete");
+        browser.click("[name=password]", "");
+        browser.press("sésame" + Browser.ENTER);
+
+        browser.awaitText(".heading .note", "blue");
+        browser.awaitText(".sidebar a", "Secrets");
+        assertThat(browser.openEveryLink()).contains("list/secrets?ns=blue");
+        assertThat(browser.innerText("button.user")).isEqualTo("app:grete");
     }
 
     @Test

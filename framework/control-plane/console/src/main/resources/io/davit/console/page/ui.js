@@ -36,23 +36,28 @@ export function useTask(task, dependencies) {
   }, dependencies);
 }
 
-/** Returns the result of `load`, refreshed every `every` milliseconds if given. Keeps the last value while reloading. */
+export const RETRY_AFTER = 2000;
+
+/** Returns whether a request failed because the server is unreachable, overloaded or unhealthy. */
+export const isTransient = error => error?.code === 0 || error?.code === 429 || error?.code >= 500;
+
+/** Returns the result of `load`, refreshed every `every` milliseconds if given. Keeps the last value while reloading, and retries during an outage. */
 export function useAsync(load, dependencies, every = 0) {
   const [state, setState] = useState({ loading: true });
   const latest = useRef();
   latest.current = load;
   useTask(async signal => {
     setState(before => (before.loading ? before : { value: before.value, loading: true }));
-    let first = true;
+    let wait;
     do {
-      if (first || !document.hidden) {
+      if (!wait || !document.hidden) {
         const next = await latest.current(signal).then(value => ({ value }), error => ({ error }));
         if (signal.aborted) return;
-        setState(next);
+        setState(before => (isTransient(next.error) ? { value: before.value, ...next } : next));
+        wait = isTransient(next.error) ? RETRY_AFTER : every;
       }
-      first = false;
-      if (every) await pause(every, signal);
-    } while (every && !signal.aborted);
+      if (wait) await pause(wait, signal);
+    } while (wait && !signal.aborted);
   }, [...dependencies, every]);
   return state;
 }

@@ -1,9 +1,11 @@
 // Requests to the Kubernetes API and to the console's own endpoints.
 import { key, sessionEnded } from './session.js';
+import { parse } from '../model/json.js';
 import { t } from '../texts.js';
 
 export const TABLE = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';
 export const METADATA = 'application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io,application/json';
+export const JSON_PATCH = 'application/json-patch+json';
 export const MERGE_PATCH = 'application/merge-patch+json';
 
 /** A string, or else a map or a list, at the start of a field error. */
@@ -18,16 +20,6 @@ function messageOf({ message = '', details }) {
     return value.length > LONGEST_QUOTED_VALUE ? text.replace(quote, '') : text;
   }, message);
 }
-
-// An integer that a Number would round is a BigInt, and is written as it was read.
-BigInt.prototype.toJSON = function () {
-  return JSON.rawJSON(String(this));
-};
-
-const exact = (name, value, { source }) => (typeof value === 'number' && !Number.isSafeInteger(value) && /^-?\d+$/.test(source) ? BigInt(source) : value);
-
-/** A reviver is slow, so it is only used for a text that may need it. */
-export const parse = text => JSON.parse(text, /[:,[]\s*-?\d{16}/.test(text) ? exact : undefined);
 
 export class ApiError extends Error {
   constructor(code, status) {
@@ -44,7 +36,7 @@ export function url(path, query = {}) {
   return text ? `${path}?${text}` : path;
 }
 
-/** Returns the response if it is successful, and throws otherwise. */
+/** Returns the response if it is successful, and throws otherwise. @type {(path: string, options?: any) => Promise<Response>} */
 export async function request(path, { method = 'GET', query, accept = 'application/json', body, type = 'application/json', signal } = {}) {
   const headers = { Accept: accept, 'Davit-Console-Key': key(), ...(body && { 'Content-Type': type }) };
   const response = await fetch(url(path, query), { method, headers, body: body && JSON.stringify(body), signal, cache: 'no-store' }).catch(error => {
@@ -52,7 +44,10 @@ export async function request(path, { method = 'GET', query, accept = 'applicati
   });
   if (response.ok) return response;
   if (response.status === 401) sessionEnded();
-  throw new ApiError(response.status, await response.json().catch(() => undefined));
+  const error = new ApiError(response.status, await response.json().catch(() => undefined));
+  // a write may be forbidden by a quota or a policy instead
+  if (error.code === 403 && method === 'GET') error.message = t.errors.askForAccess(error.message);
+  throw error;
 }
 
 export const json = async (path, options) => parse(await (await request(path, options)).text());

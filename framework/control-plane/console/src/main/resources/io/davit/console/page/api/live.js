@@ -1,5 +1,5 @@
 // Lists and objects that are either watched live or pinned to a past revision.
-import { pause, useState, useTask } from '../ui.js';
+import { RETRY_AFTER, isTransient, pause, useState, useTask } from '../ui.js';
 import { TABLE, asTable, exactly, json, pages, unlessMissing } from './client.js';
 import { pathOf } from './kinds.js';
 import { timeOf } from './time.js';
@@ -7,7 +7,6 @@ import { watch } from './watch.js';
 
 /** Throttles rendering to five times a second. */
 const DRAW_EVERY = 200;
-const RETRY_AFTER = 2000;
 const POLL_EVERY = 5000;
 
 /** The rows of a server-side Table. A row keeps only its cells and name, unless full objects are requested. */
@@ -90,14 +89,14 @@ function unlessForbidden(error) {
   if (error.code !== 403) throw error;
 }
 
-/** Retries `attempt` whenever it ends or fails. Runs it only once for a past revision, which cannot change. */
+/** Retries `attempt` whenever it ends or fails. A past revision cannot change, so it is only retried during an outage. */
 async function keepUp(attempt, at, signal, onError) {
   while (!signal.aborted) {
     const error = await attempt().then(() => undefined, failure => failure);
     if (signal.aborted) return;
     const isExpiredWatch = !at && error?.code === 410;
     if (error && !isExpiredWatch) onError(error);
-    if (at) return;
+    if (at && !isTransient(error)) return;
     await pause(isExpiredWatch ? 100 : error && !(error.code >= 400 && error.code < 500) ? RETRY_AFTER : POLL_EVERY, signal);
   }
 }
@@ -113,8 +112,18 @@ export function useTable(kind, options) {
   return state;
 }
 
-export const readObject = (kind, namespace, name, at, signal) =>
-  json(pathOf(kind, namespace, name), { query: exactly(at), signal }).catch(unlessMissing);
+const selectorOf = name => ({ fieldSelector: `metadata.name=${name.replace(/[\\,=]/g, '\\$&')}` });
+
+/** Resolves to undefined if the object does not exist. A user who may only list its kind gets it from a list. */
+export async function readObject(kind, namespace, name, at, signal) {
+  try {
+    return await json(pathOf(kind, namespace, name), { query: exactly(at), signal });
+  } catch (error) {
+    if (error.code !== 403) return unlessMissing(error);
+    const { items: [item] } = await json(pathOf(kind, namespace), { query: { ...selectorOf(name), ...exactly(at) }, signal });
+    return item && { apiVersion: kind.apiVersion, kind: kind.kind, ...item };
+  }
+}
 
 /** Returns `{object, at, loading, error}`, with no object if it does not exist. An error keeps the last state, so that edits survive. */
 export function useObject(kind, namespace, name, at) {
@@ -125,8 +134,7 @@ export function useObject(kind, namespace, name, at) {
       if (signal.aborted) return;
       setState({ object, at });
       if (at || !kind.verbs.includes('watch')) return;
-      const query = { fieldSelector: `metadata.name=${name.replace(/[\\,=]/g, '\\$&')}` };
-      await watch(pathOf(kind, namespace), { query, revision: '0', signal }, (type, next) => {
+      await watch(pathOf(kind, namespace), { query: selectorOf(name), revision: '0', signal }, (type, next) => {
         setState({ object: type === 'DELETED' ? undefined : next });
         return next.metadata.resourceVersion;
       }).catch(unlessForbidden);

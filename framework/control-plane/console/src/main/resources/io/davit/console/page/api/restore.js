@@ -3,7 +3,7 @@ import { itemsOf } from '../model/format.js';
 import { restored } from '../model/restore.js';
 import { t } from '../texts.js';
 import { isAllowed, permission } from './access.js';
-import { json } from './client.js';
+import { JSON_PATCH, json } from './client.js';
 import { kindById, kindOf, pathOfObject } from './kinds.js';
 import { readObject } from './live.js';
 
@@ -41,7 +41,7 @@ async function addVolume({ metadata, spec: { volumeName } }, plan) {
   const path = '/spec/claimRef/uid';
   /** @param {any} created */
   const bind = created => json(pathOfObject(volumes, volume), {
-    method: 'PATCH', type: 'application/json-patch+json', body: [{ op: 'test', path, value: claim.uid }, { op: 'replace', path, value: created.metadata.uid }],
+    method: 'PATCH', type: JSON_PATCH, body: [{ op: 'test', path, value: claim.uid }, { op: 'replace', path, value: created.metadata.uid }],
   }).catch((/** @type {Error} */ error) => {
     throw new Error(`${t.restore.releasedVolume(volumeName)} ${error.message}`);
   });

@@ -1,6 +1,8 @@
-// The session secret has two halves: an HttpOnly cookie, and a key that only this origin can read. See Sessions.java.
-import { shared } from '../ui.js';
+// The session secret has two halves: an HttpOnly cookie, and a key that only this origin can read. See SessionManager.java.
+import { RETRY_AFTER, shared } from '../ui.js';
+import { toBase64 } from '../model/secret.js';
 import { t } from '../texts.js';
+import { sealDrafts, unsealDrafts } from './drafts.js';
 
 const STORED = 'key';
 const PENDING = 'login';
@@ -11,7 +13,7 @@ const EXPIRY_LEEWAY_SECONDS = 5;
 const OTHER_TABS_ANSWER_WITHIN = 100;
 const tabs = new BroadcastChannel('davit-console');
 
-/** `{signedIn, local, explains, provider}`, with an `error` after a failure; undefined until the server responds. */
+/** `{signedIn, draftKey, local, application, explains, provider, passwords}`, with an `error` after a failure; undefined until the server responds. */
 export const session = shared(undefined);
 
 export const hasExplanations = () => session.get().explains;
@@ -20,21 +22,43 @@ export const key = () => sessionStorage.getItem(STORED) ?? '';
 
 const stored = () => ({ key: key(), renewAt: Number(sessionStorage.getItem(RENEW_AT)) });
 
+/** @param {{key: string, renewAt?: number}} state */
 function store(state) {
   sessionStorage.setItem(STORED, state.key);
-  sessionStorage.setItem(RENEW_AT, state.renewAt ?? 0);
+  sessionStorage.setItem(RENEW_AT, String(state.renewAt ?? 0));
+}
+
+let awaitsKey = false;
+
+/** A page serves one session only, so that it has nothing of an earlier user in memory. */
+let hasServed = false;
+
+/** @param {any} state */
+async function enter(state) {
+  if (state.draftKey) await unsealDrafts(state.draftKey);
+  hasServed = state.signedIn;
+  session.set(state);
+}
+
+function leave() {
+  const draftKey = session.get()?.draftKey;
+  session.set(undefined);
+  return sealDrafts(draftKey);
 }
 
 // Tabs share the cookie, so they share its key, too.
-tabs.onmessage = ({ data }) => {
+tabs.addEventListener('message', async ({ data }) => {
   if (data.wanted) {
     if (key()) tabs.postMessage(stored());
   } else if (data.key !== key()) {
     store(data);
-    if (session.get()) location.reload();
+    if (awaitsKey) return;
+    await leave();
+    location.reload();
   }
-};
+});
 
+/** @type {(method: string, headers: Record<string, string>, path?: string) => Promise<any>} */
 async function call(method, headers, path = 'session') {
   const response = await fetch(path, { method, headers });
   const body = await response.json();
@@ -44,11 +68,13 @@ async function call(method, headers, path = 'session') {
 
 const describe = () => call('GET', { 'Davit-Console-Key': key() });
 
+/** @type {(login: {location: string, pending: string}, silent?: boolean) => void} */
 function visitProvider({ location: target, pending }, silent) {
   sessionStorage.setItem(PENDING, JSON.stringify({ pending, silent, view: location.hash }));
   location.assign(target);
 }
 
+/** @type {(headers: Record<string, string>, path?: string) => Promise<void>} */
 async function begin(headers, path) {
   const begun = await call('POST', headers, path);
   if (begun.location) {
@@ -58,15 +84,23 @@ async function begin(headers, path) {
   const renewIn = begun.expiresIn - EXPIRY_LEEWAY_SECONDS;
   store({ key: begun.key, renewAt: renewIn > 0 ? Date.now() + renewIn * 1000 : 0 });
   tabs.postMessage(stored());
-  session.set(await describe());
+  if (hasServed) location.reload();
+  else await enter(await describe());
 }
 
+/** @param {string} code */
 export const signInWithCode = code => begin({ 'Davit-Console-Code': encodeURI(code.replaceAll(' ', '')) });
+
+/** @param {string} token */
 export const signInWithToken = token => begin({ Authorization: `Bearer ${encodeURI(token)}` });
+
+/** @param {string} user @param {string} password */
+export const signInWithPassword = (user, password) => begin({ Authorization: `Basic ${toBase64(`${user}:${password}`)}` });
 
 /** Signs in with the browser's client certificate, or through an authenticating proxy. */
 export const signInAsIs = () => begin({});
 
+/** @param {Error} error */
 const loginFailure = error => new Error(t.signIn.failed(error.message));
 
 /** Leaves for the identity provider, which redirects back to `callback`. See LoginRoutes.java. */
@@ -77,7 +111,7 @@ export async function signInWithProvider() {
   visitProvider(started);
 }
 
-/** Shows the sign-in page, unless the provider can renew a login that expired for lack of a refresh token. It is tried once. */
+/** Shows the sign-in page, unless the provider can renew a login that expired for lack of a refresh token. It is tried once. @param {object} signedOut */
 async function renewOrShow(signedOut) {
   const { renewAt } = stored();
   store({ key: key() });
@@ -85,7 +119,6 @@ async function renewOrShow(signedOut) {
     session.set(signedOut);
     return;
   }
-  session.set(undefined);
   await call('POST', {}, 'login?silent=true').then(started => visitProvider(started, true), () => session.set(signedOut));
 }
 
@@ -103,16 +136,22 @@ async function completeLogin() {
   });
 }
 
+/** The other tabs forget the key first, or they would renew the login. */
 export async function signOut() {
-  const ended = await call('DELETE', { 'Davit-Console-Key': key() });
+  const headers = { 'Davit-Console-Key': key() };
   store({ key: '' });
   tabs.postMessage({ key: '' });
+  await leave();
+  const ended = await call('DELETE', headers).catch(() => ({}));
   if (ended.location) location.assign(ended.location);
   else location.reload();
 }
 
-export function sessionEnded() {
-  if (session.get()?.signedIn) renewOrShow({ ...session.get(), signedIn: false, ended: true, error: undefined });
+export async function sessionEnded() {
+  const state = session.get();
+  if (!state?.signedIn) return;
+  await leave();
+  await renewOrShow({ ...state, signedIn: false, draftKey: undefined, ended: true, error: undefined });
 }
 
 export async function resume() {
@@ -123,18 +162,21 @@ export async function resume() {
     }
     const fresh = sessionStorage.getItem(STORED) === null;
     if (!key()) {
+      awaitsKey = true;
       tabs.postMessage({ wanted: true });
       await new Promise(resolve => setTimeout(resolve, OTHER_TABS_ANSWER_WITHIN));
+      awaitsKey = false;
     }
     const state = await describe();
     if (fresh && !state.signedIn && !state.local) {
       await signInAsIs().catch(() => session.set(state));
     } else if (state.signedIn) {
-      session.set(state);
+      await enter(state);
     } else {
       await renewOrShow(state);
     }
   } catch (error) {
     session.set({ error });
+    setTimeout(() => hasServed || resume(), RETRY_AFTER);
   }
 }

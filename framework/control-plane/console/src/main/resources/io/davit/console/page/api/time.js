@@ -51,7 +51,7 @@ export function useChanges(query, at) {
       }
       do await pause(POLL_EVERY, signal);
       while (document.hidden && !signal.aborted);
-    } while (!at && !signal.aborted);
+    } while ((!at || from === undefined) && !signal.aborted);
   }, [identity]);
   const older = async () => {
     const page = await ask('changes', { ...query, to: state.next });

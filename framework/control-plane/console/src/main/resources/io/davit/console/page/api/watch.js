@@ -1,6 +1,7 @@
 // A watch that reconnects until it is aborted.
 import { pause } from '../ui.js';
-import { ApiError, lines, parse, request } from './client.js';
+import { parse } from '../model/json.js';
+import { ApiError, lines, request } from './client.js';
 
 /** Resolves when the tab is shown or hidden, or the signal aborts. */
 function visibilityChange(signal) {

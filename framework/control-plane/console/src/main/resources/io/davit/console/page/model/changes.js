@@ -3,6 +3,10 @@
 /** @typedef {string | number | {key: string, value: unknown}} Step */
 
 const LIST_KEYS = ['uid', 'mountPath', 'name', 'type', 'containerPort', 'port', 'key'];
+
+/** Some keys identify an item only together with a second field, which may have a default. @type {Record<string, string[]>} */
+const QUALIFIERS = { name: ['namespace'], containerPort: ['protocol', 'TCP'], port: ['protocol', 'TCP'], key: ['effect'] };
+
 const BOOKKEEPING = ['resourceVersion', 'generation', 'managedFields'];
 
 /** @type {(value: any) => boolean} */
@@ -23,11 +27,19 @@ export function same(one, other) {
   return Array.isArray(one) && Array.isArray(other) ? one.length === other.length && one.every((item, at) => same(item, other[at])) : one === other;
 }
 
+/** Returns what identifies an item among the others, such as `8080/UDP`; undefined if it lacks the key. @type {(item: any, key: string) => unknown} */
+export function idOf(item, key) {
+  const [qualifier, fallback] = QUALIFIERS[key] ?? [];
+  const [value, second] = [field(item, key), field(item, qualifier) ?? fallback];
+  if (value === undefined || typeof value === 'object') return undefined;
+  return second === undefined ? value : `${value}/${second}`;
+}
+
 /** Returns the field that identifies the items in each of the lists, if there is one. @param {any[][]} lists */
 export function keyOf(...lists) {
   /** @param {any[]} values */
-  const distinct = values => values.every(value => value !== undefined && typeof value !== 'object') && new Set(values).size === values.length;
-  return LIST_KEYS.find(key => lists.every(list => distinct(list.map(item => field(item, key)))));
+  const distinct = values => !values.includes(undefined) && new Set(values).size === values.length;
+  return LIST_KEYS.find(key => lists.every(list => distinct(list.map(item => idOf(item, key)))));
 }
 
 /** @type {(before: any, after: any, path: Step[]) => {path: Step[], before: any, after: any}[]} */
@@ -38,10 +50,10 @@ function compare(before, after, path) {
   }
   if (Array.isArray(before) && Array.isArray(after)) {
     const key = keyOf(before, after);
+    const [olds, news] = [before, after].map(list => (key ? list.map(item => idOf(item, key)) : []));
     // a diff by key cannot show a new order, or where an item was inserted
-    if (key && before.filter(item => after.some(other => other[key] === item[key])).every((item, at) => item[key] === after[at][key])) {
-      return [...new Set([...before, ...after].map(item => item[key]))]
-        .flatMap(value => compare(before.find(item => item[key] === value), after.find(item => item[key] === value), [...path, { key, value }]));
+    if (key && olds.filter(value => news.includes(value)).every((value, at) => value === news[at])) {
+      return [...new Set([...olds, ...news])].flatMap(value => compare(before[olds.indexOf(value)], after[news.indexOf(value)], [...path, { key, value }]));
     }
     if (same(before, after)) return [];
   }
@@ -67,11 +79,16 @@ export function pathText(path) {
   return path.map(text).join('').replace(/^\./, '');
 }
 
-/** Computes a JSON merge patch (RFC 7386). @type {(before: object, after: object) => any} */
-export function mergePatch(before, after) {
-  return Object.fromEntries(namesOf(before, after).flatMap(name => {
-    const [old, now] = [field(before, name), field(after, name)];
-    if (same(old, now)) return [];
-    return [[name, isMap(old) && isMap(now) ? mergePatch(old, now) : now ?? null]];
-  }));
+/**
+ * Computes a JSON patch (RFC 6902), which unlike a merge patch can store null. It sets whole top-level fields, so it applies to any later state,
+ * and only the resourceVersion decides about a conflict.
+ * @type {(before: any, after: any) => object[]}
+ */
+export function jsonPatch(before, after) {
+  const metadata = { ...without(after.metadata, ['managedFields']), resourceVersion: before.metadata.resourceVersion };
+  const changed = namesOf(before, after).filter(name => name !== 'metadata' && !same(field(before, name), field(after, name)));
+  return [{ op: 'add', path: '/metadata', value: metadata }, ...changed.flatMap(name => {
+    const [path, value] = [`/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`, field(after, name)];
+    return value === undefined ? [{ op: 'add', path, value: {} }, { op: 'remove', path }] : [{ op: 'add', path, value }];
+  })];
 }

@@ -1,5 +1,5 @@
 // The three-way merge of two concurrent edits of an object.
-import { essence, field, isMap, keyOf, same } from './changes.js';
+import { essence, field, idOf, isMap, keyOf, same } from './changes.js';
 
 /** @typedef {{start: number, end: number, items: any[]}} Splice replaces the items of a list from `start` to before `end` */
 
@@ -77,13 +77,13 @@ export function merge(original, edited, latest) {
 
   /** @type {(lists: any[][], key: string, path: any[]) => any[]} */
   const mergeByKey = (lists, key, path) => {
-    const [base, mine, theirs] = lists.map(list => list.map(item => item[key]));
+    const [base, mine, theirs] = lists.map(list => list.map(item => idOf(item, key)));
     /** @type {(one: any[], other: any[]) => boolean} */
     const inSameOrder = (one, other) => same(one.filter(value => other.includes(value)), other.filter(value => one.includes(value)));
     const isReordered = !inSameOrder(base, mine);
     if (isReordered && !inSameOrder(base, theirs) && !inSameOrder(mine, theirs)) collisions.push(path);
     return (isReordered ? interleaved(mine, theirs) : interleaved(theirs, mine))
-      .map(value => mergeValues(lists.map(list => list.find(item => item[key] === value)), [...path, { key, value }]))
+      .map(value => mergeValues(lists.map(list => list.find(item => idOf(item, key) === value)), [...path, { key, value }]))
       .filter(item => item !== undefined);
   };
 

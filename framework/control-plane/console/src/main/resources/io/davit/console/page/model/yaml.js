@@ -1,24 +1,59 @@
 // YAML support for the editor: parsing, the field on each line, and its field managers.
-import { CORE_SCHEMA, DEFAULT_SCHEMA, Type, dump, load, types } from '../lib/js-yaml.js';
+import { FAILSAFE_SCHEMA, Type, dump, loadAll, types } from '../lib/js-yaml.js';
 import { t } from '../texts.js';
 import { field, isMap } from './changes.js';
 
-/** An integer that a Number would round is a BigInt. As in kubectl, `defaultMode: 0644` is octal. */
-const INTEGER = new Type(types.int.tag, {
-  ...types.int.options,
-  predicate: value => typeof value === 'bigint' || types.int.predicate(value),
-  construct(text) {
-    const value = /^0[0-7]+$/.test(text) ? parseInt(text, 8) : types.int.construct(text);
-    return !Number.isSafeInteger(value) && /^[-+]?[1-9]\d*$/.test(text) ? BigInt(text) : value;
-  },
-});
+// kubectl reads YAML 1.1 with Go's number syntax, and keeps timestamps as strings. js-yaml's own scalars are those of YAML 1.2.
+const TRUE = /^(y|Y|yes|Yes|YES|true|True|TRUE|on|On|ON)$/;
+const FALSE = /^(n|N|no|No|NO|false|False|FALSE|off|Off|OFF)$/;
+const INTEGER = /^([-+]?)(0x[\da-f]+|0o?[0-7]*|0b[01]+|[1-9]\d*)(?<!o)$/i;
+const FLOAT = /^[-+]?(\.\d+|\d+(\.\d*)?)(e[-+]?\d+)?$/i;
+const NOT_FINITE = /^([-+]?\.(inf|Inf|INF)|\.(nan|NaN|NAN))$/;
 
-const OUTPUT_SCHEMA = DEFAULT_SCHEMA.extend({ implicit: [INTEGER] });
+const digitsOf = text => (/^[-+\d]/.test(text) ? text.replaceAll('_', '') : text);
+
+/** An integer that a Number would round is a BigInt. `defaultMode: 0644` is octal. */
+function toInteger(text) {
+  const [, sign, digits] = INTEGER.exec(digitsOf(text));
+  const value = BigInt(digits.replace(/^0(?=\d)/, '0o')) * (sign === '-' ? -1n : 1n);
+  return Number.isSafeInteger(Number(value)) ? Number(value) : value;
+}
+
+function toFloat(text) {
+  if (NOT_FINITE.test(text)) throw new Error(t.editor.notFinite);
+  return Number(digitsOf(text));
+}
+
+const scalar = (type, options) => new Type(type.tag, { ...type.options, ...options });
+
+const SCALARS = [
+  types.null,
+  scalar(types.bool, { resolve: text => TRUE.test(text) || FALSE.test(text), construct: text => TRUE.test(text) }),
+  scalar(types.int, { resolve: text => INTEGER.test(digitsOf(text)), construct: toInteger, predicate: value => typeof value === 'bigint' || types.int.predicate(value) }),
+  scalar(types.float, { resolve: text => NOT_FINITE.test(text) || (FLOAT.test(digitsOf(text)) && Number.isFinite(Number(digitsOf(text)))), construct: toFloat }),
+];
+
+const OUTPUT_SCHEMA = FAILSAFE_SCHEMA.extend({ implicit: [...SCALARS, types.timestamp, types.merge] });
 
 export const toYaml = value => dump(value, { schema: OUTPUT_SCHEMA, lineWidth: -1, noArrayIndent: true, noRefs: true });
 
-/** Parses like kubectl: timestamps stay strings. */
-const SCHEMA = CORE_SCHEMA.extend({ implicit: [INTEGER] });
+/** Stands for an unquoted `<<`. In kubectl, unlike in js-yaml, merged keys replace the keys before them. */
+const MERGE = `<<${Math.random()}`;
+
+const SCHEMA = FAILSAFE_SCHEMA.extend({ implicit: [...SCALARS, new Type('!merge', { kind: 'scalar', resolve: text => text === '<<', construct: () => MERGE })] });
+
+function withMerges(value) {
+  if (Array.isArray(value)) return value.map(withMerges);
+  if (!isMap(value)) return value === MERGE ? '<<' : value;
+  // JavaScript moves numeric keys to the front, but they usually follow the merge
+  const entries = Object.entries(value).sort(([one], [other]) => /^\d+$/.test(one) - /^\d+$/.test(other));
+  return Object.fromEntries(entries.flatMap(([name, member]) => {
+    if (name !== MERGE) return [[name, withMerges(member)]];
+    const sources = [withMerges(member)].flat();
+    if (!sources.every(isMap)) throw new Error(t.editor.notMergeable);
+    return sources.reverse().flatMap(Object.entries);
+  }));
+}
 
 /** The API server accepts no larger request. */
 const MAX_ALIASED_LENGTH = 3 << 20;
@@ -33,8 +68,8 @@ function aliasLimit() {
 }
 
 export function fromYaml(text) {
-  const value = load(text.replace(/^\uFEFF/, ''), { schema: SCHEMA, listener: aliasLimit() });
-  if (!isMap(value) || !isMap(value.metadata)) throw new Error(t.editor.noObject);
+  const [value, ...others] = loadAll(text.replace(/^\uFEFF/, ''), { schema: SCHEMA, listener: aliasLimit() }).filter(document => document !== null).map(withMerges);
+  if (others.length || !isMap(value) || !isMap(value.metadata)) throw new Error(t.editor.noObject);
   return value;
 }
 

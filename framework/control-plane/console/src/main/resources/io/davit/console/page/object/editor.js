@@ -1,9 +1,11 @@
 // The YAML editor, with field managers in the margin and schema-based completion.
 // It uses a plain textarea, which works with screen readers and phones; syntax highlighting is drawn in a layer behind it.
-import { html, shared, useAsync, useEffect, useMemo, useRef, useState } from '../ui.js';
+import { html, useAsync, useEffect, useMemo, useRef, useState } from '../ui.js';
 import { permission, useAllowed } from '../api/access.js';
+import { drafts } from '../api/drafts.js';
 import { loadSchema } from '../api/schema.js';
 import { pathText, without } from '../model/changes.js';
+import { isSecret } from '../model/secret.js';
 import { completions, fromYaml, outline, ownersOf, toYaml } from '../model/yaml.js';
 import { Problem } from '../parts/basics.js';
 import { t } from '../texts.js';
@@ -13,10 +15,6 @@ import { Restore, Review } from './review.js';
 const MAX_DECORATED = 3000;
 const LINE_REM = 1.25;
 const MAX_CHOICES = 10;
-
-/** Unsaved edits by object, which survive navigation to another view. */
-const drafts = shared(new Map());
-addEventListener('beforeunload', event => drafts.get().size > 0 && event.preventDefault());
 
 const textOf = object => toYaml({ ...object, metadata: without(object.metadata, ['managedFields']) });
 
@@ -32,11 +30,12 @@ export function useDraft(kind, { namespace = '', name }) {
   }];
 }
 
-function parse(text) {
+/** The parser's reason may quote the text, as for a password that starts with `*`. */
+function parse(kind, text) {
   try {
     return { value: fromYaml(text) };
   } catch (error) {
-    return { error: { message: error.mark ? t.editor.syntax(error.mark.line + 1, error.reason) : error.message } };
+    return { error: { message: error.mark ? t.editor.syntax(error.mark.line + 1, isSecret(kind, []) ? t.editor.invalid : error.reason) : error.message } };
   }
 }
 
@@ -49,14 +48,18 @@ function caretOf({ value, selectionStart }) {
 const insert = text => document.execCommand('insertText', false, text);
 
 function Margin({ owners, managers }) {
-  return html`<div class="margin" aria-hidden="true">${owners.map((names, row) => html`
+  return html`<div class="margin ${managers.length ? '' : 'narrow'}" aria-hidden="true">${owners.map((names, row) => html`
     <div class=${names.length ? `owner-${managers.indexOf(names[0]) % 5}` : ''} title=${names.join(', ')}>
       <span>${String(names) === String(owners[row - 1]) ? '' : names.join(', ')}</span><span>${row + 1}</span></div>`)}</div>`;
 }
 
-const coloured = (line, { keyStart = 0, keyEnd = 0 }) => [line.slice(0, keyStart), html`<b>${line.slice(keyStart, keyEnd)}</b>`, `${line.slice(keyEnd)}\n`];
+function coloured(line, { keyStart = 0, keyEnd = 0, isText }) {
+  if (!isText && line[keyStart] === '#') return html`<span class="quiet">${`${line}\n`}</span>`;
+  return [line.slice(0, keyStart), html`<b>${line.slice(keyStart, keyEnd)}</b>`, `${line.slice(keyEnd)}\n`];
+}
 
-export function Editor({ kind, object, at, isNew, isDeleted, focus, onSaved }) {
+/** The text of a new object ends with `template`. */
+export function Editor({ kind, object, template = '', at, isNew, isDeleted, focus, onSaved }) {
   const area = useRef();
   const [unsaved, setDraft] = useDraft(kind, object.metadata);
   const draft = at ? undefined : unsaved;
@@ -72,9 +75,9 @@ export function Editor({ kind, object, at, isNew, isDeleted, focus, onSaved }) {
   // the response to a write may arrive before its watch event
   const [written, setWritten] = useState();
   const base = at ? object : draft?.base ?? newer(held ?? object, written);
-  const original = useMemo(() => textOf(base), [base]);
+  const original = useMemo(() => textOf(base) + template, [base, template]);
   const text = draft?.text ?? original;
-  const parsed = useMemo(() => parse(text), [text]);
+  const parsed = useMemo(() => parse(kind, text), [text]);
   const lines = useMemo(() => text.split('\n'), [text]);
   const places = useMemo(() => outline(lines), [lines]);
   const decorated = lines.length <= MAX_DECORATED;
@@ -134,6 +137,8 @@ export function Editor({ kind, object, at, isNew, isDeleted, focus, onSaved }) {
   const closeReview = () => setReviewing(false);
   // a manifest without a namespace belongs to the selected one
   const edited = parsed.value && { ...parsed.value, metadata: { ...parsed.value.metadata, namespace: parsed.value.metadata.namespace || object.metadata.namespace } };
+  // a spec that has only comments would be dropped, and its defaults with it
+  if (isNew && edited?.spec === null) edited.spec = {};
 
   const place = places[Math.min(caret.row, places.length - 1)];
   const chosen = offer?.choices[offer.active];

@@ -27,6 +27,6 @@ export function Events({ object, at }) {
     event.reportingComponent || event.source?.component,
   ];
   return html`<div class="card"><${Problem} error=${error} />
-    <${SimpleTable} label=${t.object.tabs.events} columns=${t.events.columns} rows=${events.map(row)} empty=${emptyText({ loading, error }, t.events.none)} />
+    <${SimpleTable} label=${t.object.tabs.events} columns=${t.events.columns} rows=${events.map(row)} stacks empty=${emptyText({ loading, error }, t.events.none)} />
   </div>`;
 }

@@ -1,9 +1,10 @@
 // Owners and dependents, from left to right.
-import { html, useAsync, useRef } from '../ui.js';
+import { html, isTransient, useAsync, useRef } from '../ui.js';
+import { listable } from '../api/access.js';
 import { TABLE, asTable, eachAtOnce, pages } from '../api/client.js';
 import { kindOf, pathOf, storedKinds } from '../api/kinds.js';
 import { readObject } from '../api/live.js';
-import { Loaded, Quiet } from '../parts/basics.js';
+import { Card, Loaded, Quiet, SimpleTable } from '../parts/basics.js';
 import { cellOf } from '../parts/table.js';
 import { objectLink } from '../route.js';
 import { t } from '../texts.js';
@@ -14,6 +15,7 @@ const MAX_LEVELS = 8;
 /** Between the scans of all kinds, only these and the kinds that had dependents are refreshed. */
 const USUAL_DEPENDENTS = ['pods', 'replicasets.apps', 'jobs.batch'];
 const REFRESHES_PER_SCAN = 4;
+const SCAN_EVERY = 15_000;
 
 const nodeOf = (kind, { uid, name, namespace }) => ({ kind, uid, name, namespace });
 
@@ -37,7 +39,7 @@ async function climb(kind, metadata, at, signal, found = { roots: [], below: new
 /** Lists the owned objects of some kinds, indexed by owner UID. */
 async function ownedObjects(kinds, namespace, at, signal) {
   const byOwner = new Map();
-  await eachAtOnce(kinds, async kind => {
+  await eachAtOnce(await listable(kinds.filter(kind => kind.namespaced || !namespace), namespace), async kind => {
     try {
       for await (const page of pages(pathOf(kind, namespace), { at, accept: TABLE, signal })) {
         const table = asTable(page);
@@ -50,19 +52,21 @@ async function ownedObjects(kinds, namespace, at, signal) {
           }
         }
       }
-    } catch {
-      // skip kinds that the user cannot list
+    } catch (error) {
+      // an extension API server may be down on its own
+      if (isTransient(error) && !kind.group) throw error;
     }
   });
   return byOwner;
 }
 
+const stateOf = ([column, cell]) => html`<span>${column.name === 'Ready' && `${t.graph.ready} `}${cellOf(column, cell)}</span>`;
+
 function Node({ node, below, current, above }) {
   const dependents = above.includes(node.uid) ? [] : below(node.uid);
-  const state = ([column, cell]) => html`<span>${column.name === 'Ready' && `${t.graph.ready} `}${cellOf(column, cell)}</span>`;
   return html`<li>
     <a class="node" href=${objectLink(node.kind.id, node.namespace, node.name, 'graph')} aria-current=${node.uid === current ? 'true' : undefined}>
-      <span class="quiet">${node.kind.kind}</span><strong>${node.name}</strong><span class="states">${node.states?.map(state)}</span></a>
+      <span class="quiet">${node.kind.kind}</span><strong>${node.name}</strong><span class="states">${node.states?.map(stateOf)}</span></a>
     ${dependents.length > 0 && html`<ul>
       ${dependents.slice(0, MAX_DEPENDENTS).map(each => html`<${Node} key=${each.uid} node=${each} below=${below} current=${current} above=${[...above, node.uid]} />`)}
       ${dependents.length > MAX_DEPENDENTS && html`<li><span class="node">${t.more(dependents.length - MAX_DEPENDENTS)}</span></li>`}
@@ -70,12 +74,27 @@ function Node({ node, below, current, above }) {
   </li>`;
 }
 
+/** The objects that a resource owns directly. They are listed again when `version` changes. */
+export function Dependents({ object: { metadata: { namespace, uid } }, version, at }) {
+  const owned = useAsync(signal => ownedObjects(storedKinds(), namespace, at, signal), [uid, version, at], at ? 0 : SCAN_EVERY);
+  const row = node => [
+    html`<a href=${objectLink(node.kind.id, node.namespace, node.name)}>${node.kind.kind} ${node.name}</a>`,
+    html`<span class="states">${node.states.map(stateOf)}</span>`,
+  ];
+  const show = byOwner => {
+    const nodes = (byOwner.get(uid) ?? []).toSorted((one, other) => one.kind.kind.localeCompare(other.kind.kind));
+    return html`<${SimpleTable} label=${t.graph.dependents} columns=${t.overview.columns} rows=${nodes.slice(0, MAX_DEPENDENTS).map(row)} empty=${t.graph.noDependents} stacks />
+      ${nodes.length > MAX_DEPENDENTS && html`<${Quiet}>${t.more(nodes.length - MAX_DEPENDENTS)}<//>`}`;
+  };
+  return html`<${Card} title=${t.graph.dependents}><${Loaded} state=${owned} show=${show} /><//>`;
+}
+
 export function Graph({ kind, object: { metadata }, at }) {
   const worthReading = useRef();
   const refreshes = useRef(1);
   const graph = useAsync(async signal => {
     const scans = at || !worthReading.current || refreshes.current++ % REFRESHES_PER_SCAN === 0;
-    const kinds = storedKinds().filter(each => (each.namespaced || !metadata.namespace) && (scans || worthReading.current.has(each.id)));
+    const kinds = storedKinds().filter(each => scans || worthReading.current.has(each.id));
     const [chains, owned] = await Promise.all([climb(kind, metadata, at, signal), ownedObjects(kinds, metadata.namespace, at, signal)]);
     signal.throwIfAborted();
     worthReading.current = new Set([...USUAL_DEPENDENTS, ...[...owned.values()].flat().map(node => node.kind.id)]);

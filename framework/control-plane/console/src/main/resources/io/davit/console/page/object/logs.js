@@ -1,5 +1,5 @@
 // Follows a container's log.
-import { html, pause, useLayoutEffect, useRef, useState, useTask } from '../ui.js';
+import { RETRY_AFTER, html, pause, useLayoutEffect, useRef, useState, useTask } from '../ui.js';
 import { lines, request } from '../api/client.js';
 import { pathOfObject } from '../api/kinds.js';
 import { useKeys } from '../keys.js';
@@ -8,7 +8,6 @@ import { t } from '../texts.js';
 
 const KEPT_LINES = 5000;
 const DRAW_EVERY = 100;
-const RETRY_AFTER = 2000;
 
 /** ANSI escape sequences. */
 const withoutEscapes = text => text.replace(/\x1b\[[0-9;?]*[A-Za-z]/g, '');
@@ -76,6 +75,6 @@ export function Logs({ kind, object, at }) {
       ${option('previous')}${option('timestamps')}
     </div>
     ${at && html`<${Quiet}>${t.time.presentOnly}<//>`}
-    <${Problem} error=${log.error} />
+    ${log.error?.code === 400 ? html`<${Quiet}>${t.logs.none(log.error.message)}<//>` : html`<${Problem} error=${log.error} />`}
     <${Output} label=${t.object.tabs.logs} text=${log.lines.filter(line => line.toLowerCase().includes(filter)).join('\n')} />`;
 }

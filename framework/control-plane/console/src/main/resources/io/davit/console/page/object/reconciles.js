@@ -23,7 +23,7 @@ export function Reconciles({ kind, object, at }) {
     <div class="when"><time>${clock(lastSeen(event))}</time><span class="quiet">${event.count > 1 && t.reconciles.times(event.count)}</span></div>
     <${Facts} facts=${factsOf(event.message)} />
   </li>`;
-  return html`<${Card} title=${t.reconciles.title} wide
+  return error?.code !== 403 && html`<${Card} title=${t.reconciles.title} wide
     tools=${!at && allowed && html`<button disabled=${switching.busy} onClick=${toggle}>${isOn ? t.reconciles.stop : t.reconciles.record}</button>`}>
     <${Problem} error=${error ?? switching.error} />
     ${events.length ? html`<ol class="timeline">${events.map(entry)}</ol>` : html`<${Quiet}>${emptyText({ loading, error }, isOn ? t.reconciles.waiting : t.reconciles.off)}<//>`}

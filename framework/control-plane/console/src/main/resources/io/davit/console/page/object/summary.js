@@ -1,10 +1,12 @@
 // An object's summary and diagnosis.
 import { html, useState } from '../ui.js';
+import { TO_READ_CLUSTER, useAllowed } from '../api/access.js';
 import { url } from '../api/client.js';
 import { isCustom } from '../api/kinds.js';
 import { hasExplanations } from '../api/session.js';
 import { isMap } from '../model/changes.js';
 import { clock, itemsOf, quantity, selectorText, toneOf, toneOfCondition } from '../model/format.js';
+import { masked } from '../model/secret.js';
 import { Ago, Badge, Card, Facts, Quiet, Reference, SimpleTable } from '../parts/basics.js';
 import { Usage, limitsOf } from '../parts/chart.js';
 import { Explanation } from '../parts/explanation.js';
@@ -13,6 +15,8 @@ import { t } from '../texts.js';
 import { Autoscaler } from './autoscaler.js';
 import { BackupProof, BackupRuns } from './backups.js';
 import { CronJob } from './cronjob.js';
+import { CustomResource } from './custom.js';
+import { useEvents } from './events.js';
 import { Ingress } from './ingress.js';
 import { Environment, Network, containersOf } from './pod.js';
 import { Reconciles } from './reconciles.js';
@@ -27,7 +31,9 @@ function Pairs({ pairs }) {
   return html`<ul class="chips">${Object.entries(pairs).map(([key, value]) => html`<li>${key}=${key === LAST_APPLIED ? '…' : cut(value)}</li>`)}</ul>`;
 }
 
-function Metadata({ object: { apiVersion, kind, metadata } }) {
+/** With `folded`, the annotations start collapsed, because operators keep their own state in them. */
+function Metadata({ object: { apiVersion, kind, metadata }, folded }) {
+  const annotations = metadata.annotations && html`<${Pairs} pairs=${metadata.annotations} />`;
   const owners = metadata.ownerReferences?.map(owner => html`<div><${Reference} to=${owner} namespace=${metadata.namespace} /></div>`);
   return html`<${Card} title=${t.summary.metadata}><${Facts} facts=${[
     [t.summary.kind, `${kind} (${apiVersion})`],
@@ -36,7 +42,7 @@ function Metadata({ object: { apiVersion, kind, metadata } }) {
     [t.summary.owners, owners],
     [t.summary.finalizers, metadata.finalizers?.join(', ')],
     [t.summary.labels, metadata.labels && html`<${Pairs} pairs=${metadata.labels} />`],
-    [t.summary.annotations, metadata.annotations && html`<${Pairs} pairs=${metadata.annotations} />`],
+    [t.summary.annotations, annotations && folded ? html`<details><summary>${t.tree.items(Object.keys(metadata.annotations).length)}</summary>${annotations}</details>` : annotations],
   ]} /><//>`;
 }
 
@@ -47,13 +53,38 @@ function Conditions({ object }) {
     html`${each.reason} <span class="quiet message">${each.message}</span>`,
   ]);
   return rows.length > 0 && html`<${Card} title=${t.summary.conditions}>
-    <${SimpleTable} label=${t.summary.conditions} columns=${t.summary.conditionColumns} rows=${rows} /><//>`;
+    <${SimpleTable} label=${t.summary.conditions} columns=${t.summary.conditionColumns} rows=${rows} stacks /><//>`;
 }
 
 function Why({ title = t.why.title, topic, object: { metadata }, at, ...more }) {
   return hasExplanations() && html`<${Card} title=${title} wide>${at
     ? html`<${Quiet}>${t.why.past}<//>`
     : html`<${Explanation} topic=${topic} query=${{ namespace: metadata.namespace, name: metadata.name }} version=${metadata.resourceVersion} ...${more} />`}<//>`;
+}
+
+/** Unlike the explanation, Events need no permission outside the namespace. */
+function LatestEvent({ object, otherwise }) {
+  const { events, loading } = useEvents(object);
+  return loading ? t.loading : events[0]?.message ?? otherwise;
+}
+
+function ofClaim(props) {
+  const { spec, status } = props.object;
+  const fallback = status?.phase === 'Pending' && html`<${LatestEvent} object=${props.object} otherwise=${t.why.unbound(spec.storageClassName)} />`;
+  return html`<${Why} topic="claim" folded fallback=${fallback} ...${props} />`;
+}
+
+function Quota({ object: { spec, status } }) {
+  const row = ([name, hard]) => {
+    const used = status?.used?.[name];
+    return [name, used ?? t.quota.unknown, hard, used !== undefined && html`<progress aria-label=${name} max=${quantity(hard) || 1} value=${quantity(used)} />`];
+  };
+  return html`<${Card} title=${t.quota.title} wide>
+    <${SimpleTable} label=${t.quota.title} columns=${t.quota.columns} rows=${Object.entries(spec?.hard ?? {}).map(row)} empty=${t.quota.none} /><//>`;
+}
+
+function useExplainsCluster() {
+  return useAllowed({ allowed: TO_READ_CLUSTER }).allowed && hasExplanations();
 }
 
 function Containers({ object: { spec, status = {} } }) {
@@ -71,9 +102,10 @@ function Containers({ object: { spec, status = {} } }) {
 /** The scheduling explanation is loaded on demand, because it lists all pods and nodes. */
 function Placement({ object: { metadata: { namespace, name }, spec }, at }) {
   const [open, setOpen] = useState(false);
+  const explains = useExplainsCluster();
   return html`<${Card} title=${t.why.placement} wide>
     <div class="tools"><${Reference} to=${{ kind: 'Node', name: spec.nodeName }} />
-      ${!at && hasExplanations() && html`<button class="link" aria-expanded=${open} onClick=${() => setOpen(!open)}>${t.why.thisNode}</button>
+      ${!at && explains && html`<button class="link" aria-expanded=${open} onClick=${() => setOpen(!open)}>${t.why.thisNode}</button>
         <a href=${link(['connection'], { ns: namespace, from: name })}>${t.why.connectFrom}</a>`}</div>
     ${open && !at && html`<${Explanation} topic="schedule" query=${{ namespace, name }} />`}
   <//>`;
@@ -87,7 +119,7 @@ function Data({ object: { data = {} } }) {
 function ofPod(props) {
   const { metadata, spec, status } = props.object;
   const scheduled = itemsOf(status?.conditions).find(each => each.type === 'PodScheduled');
-  return html`<${Why} topic="pod" folded ...${props} />
+  return html`<${Why} topic="pod" folded every=${status?.phase === 'Pending' ? 5000 : 0} fallback=${scheduled?.message} ...${props} />
     ${!spec.nodeName && html`<${Why} title=${t.why.scheduling} topic="schedule" fallback=${scheduled?.message} ...${props} />`}
     <${Containers} ...${props} />
     <${Network} ...${props} />
@@ -117,13 +149,14 @@ function ofSelectingPods({ object: { metadata: { namespace }, spec }, at }) {
     <${Usage} path=${url(`namespaces/${namespace}/pods`, { labelSelector })} />`;
 }
 
-function ofService(props) {
+function Service(props) {
+  const explains = useExplainsCluster();
   const { metadata: { namespace, name }, spec } = props.object;
   const explain = port => link(['connection'], { ns: namespace, to: `${name}:${port.port}`, protocol: port.protocol });
   const rows = (spec.ports ?? []).map(port => [
-    `${spec.clusterIP}:${port.port}/${port.protocol}`, port.targetPort, hasExplanations() && html`<a href=${explain(port)}>${t.why.connectTo}</a>`,
+    `${spec.clusterIP}:${port.port}/${port.protocol}`, port.targetPort, ...(explains ? [html`<a href=${explain(port)}>${t.why.connectTo}</a>`] : []),
   ]);
-  return html`${rows.length > 0 && html`<${Card} title=${t.summary.ports} wide><${SimpleTable} label=${t.summary.ports} columns=${t.summary.portColumns} rows=${rows} /><//>`}
+  return html`${rows.length > 0 && html`<${Card} title=${t.summary.ports} wide><${SimpleTable} label=${t.summary.ports} columns=${t.summary.portColumns.slice(0, rows[0].length)} rows=${rows} /><//>`}
     ${ofSelectingPods(props)}`;
 }
 
@@ -133,10 +166,11 @@ const withRollout = props => html`<${Rollout} ...${props} />${ofWorkload(props)}
 const CARDS = new Map(Object.entries({
   pods: ofPod,
   nodes: ofNode,
-  services: ofService,
+  services: props => html`<${Service} ...${props} />`,
   configmaps: props => html`<${Data} ...${props} />`,
   secrets: props => html`<${Secret} ...${props} />`,
-  persistentvolumeclaims: props => html`<${Why} topic="claim" folded ...${props} />`,
+  persistentvolumeclaims: ofClaim,
+  resourcequotas: props => html`<${Quota} ...${props} />`,
   'deployments.apps': withRollout,
   'statefulsets.apps': withRollout,
   'daemonsets.apps': withRollout,
@@ -154,9 +188,9 @@ export function Summary(props) {
   const { kind, object } = props;
   const mayHaveOperator = isCustom(kind) || object.metadata.annotations?.['davit.io/explain'];
   return html`<div class="cards">
-    ${CARDS.get(kind.id)?.(props)}
+    ${CARDS.get(kind.id)?.(props) ?? (isCustom(kind) && html`<${CustomResource} ...${props} />`)}
     <${Conditions} object=${object} />
-    <${Metadata} object=${object} />
+    <${Metadata} object=${masked(kind, object)} folded=${isCustom(kind)} />
     ${mayHaveOperator && html`<${Reconciles} ...${props} />`}
   </div>`;
 }

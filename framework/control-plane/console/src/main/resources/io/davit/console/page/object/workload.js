@@ -13,7 +13,7 @@ import { t } from '../texts.js';
 
 /**
  * @typedef {{key: string, namespace: string, name: string, created: number, cells: unknown[], object: any}} Row
- * @typedef {{columns: {name: string, priority?: number}[], rows: Row[], loading?: boolean, error?: Error}} Table
+ * @typedef {{columns: {name: string, priority?: number}[], rows: Row[], loading?: boolean, error?: Error & {code?: number}}} Table
  * @typedef {{kindId: string, title: string, empty: string, filter?: (row: Row) => boolean}} Listing
  */
 
@@ -60,7 +60,7 @@ function Newest({ kindId, title, empty, filter = () => true, table: { columns, r
     return column.name === 'Age' ? age(row.created, now) : cellOf(column, row.cells[column.index]);
   };
   const newestFirst = rows.filter(filter).sort((one, other) => other.created - one.created || one.key.localeCompare(other.key));
-  return html`<${Card} title=${title} wide><${Problem} error=${error} />
+  return error?.code !== 403 && html`<${Card} title=${title} wide><${Problem} error=${error} />
     <${SimpleTable} label=${title} columns=${shown.map(column => column.name)} empty=${emptyText({ loading, error }, empty)}
       rows=${newestFirst.slice(0, MAX_ROWS).map(row => shown.map(cell(row)))} />
     ${newestFirst.length > MAX_ROWS && html`<${Quiet}>${t.more(newestFirst.length - MAX_ROWS)}<//>`}

@@ -1,6 +1,8 @@
 // Basic components shared by all views.
 import { html, shared, useEffect, useLayoutEffect, useRef } from '../ui.js';
+import { permission, useAllowed } from '../api/access.js';
 import { kindOf } from '../api/kinds.js';
+import { session } from '../api/session.js';
 import { useClock } from '../api/time.js';
 import { age, clock } from '../model/format.js';
 import { adjust, objectLink, route } from '../route.js';
@@ -24,7 +26,7 @@ export function Card({ title, tools, wide, children }) {
 export function Problem({ error }) {
   if (!error) return null;
   if (error.code === 410 && route.get().at) {
-    return html`<p class="problem" role="alert">${t.time.expired} <button onClick=${() => adjust({ at: undefined })}>${t.time.now}</button></p>`;
+    return html`<p class="problem" role="alert">${t.time.expired(session.get().application ? 'davit.server.keep-history' : '--keep-history')} <button onClick=${() => adjust({ at: undefined })}>${t.time.now}</button></p>`;
   }
   return html`<p class="problem" role="alert">${error.message}</p>`;
 }
@@ -45,10 +47,10 @@ export const Badge = ({ tone, children }) => html`<span class="badge ${tone}">${
 
 export const Preformatted = ({ label, children }) => html`<pre class="text" tabindex="0" role="group" aria-label=${label}>${children}</pre>`;
 
-/** A short table; `rows` are arrays of cells. */
-export function SimpleTable({ label, columns, rows, empty }) {
+/** A short table; `rows` are arrays of cells. With `stacks`, a phone shows the cells of a row below each other. */
+export function SimpleTable({ label, columns, rows, empty, stacks }) {
   if (!rows.length) return empty && html`<${Quiet}>${empty}<//>`;
-  return html`<div class="scroll" tabindex="0" role="group" aria-label=${label}><table class="simple">
+  return html`<div class="scroll" tabindex="0" role="group" aria-label=${label}><table class="simple ${stacks ? 'stacks' : ''}">
     <thead><tr>${columns.map(name => html`<th scope="col">${name}</th>`)}</tr></thead>
     <tbody>${rows.map(cells => html`<tr>${cells.map(cell => html`<td>${cell}</td>`)}</tr>`)}</tbody>
   </table></div>`;
@@ -62,11 +64,12 @@ export function Facts({ facts }) {
 /** A timestamp and its age. */
 export const Ago = ({ time }) => t.summary.ago(clock(time), age(Date.parse(time), useClock()));
 
-/** A link to the target of an object reference. */
+/** The target of an object reference, as a link if the user may open it. */
 export function Reference({ to, namespace = to.namespace }) {
   const kind = kindOf(to);
   const text = `${to.kind} ${to.name}`;
-  return kind ? html`<a href=${objectLink(kind.id, kind.namespaced && namespace, to.name)}>${text}</a>` : text;
+  const { allowed } = useAllowed(kind ? { allowed: [permission('get', kind, { namespace })] } : {});
+  return kind && allowed ? html`<a href=${objectLink(kind.id, kind.namespaced && namespace, to.name)}>${text}</a>` : text;
 }
 
 /** A modal dialog. The browser traps the focus in it, and the focus is restored on close. */

@@ -1,6 +1,7 @@
 // Renders field changes as removed and added YAML lines.
 import { html } from '../ui.js';
 import { pathText } from '../model/changes.js';
+import { isSecret } from '../model/secret.js';
 import { toYaml } from '../model/yaml.js';
 import { t } from '../texts.js';
 import { Quiet } from './basics.js';
@@ -22,15 +23,13 @@ function differing(before, after) {
   return trimmed.some(lines => lines.length) ? trimmed : [before, after];
 }
 
-const holdsSecret = ({ path }) => path[0] !== 'type' && (path[0] !== 'metadata' || path[1] === 'annotations');
-
 const cut = lines => (lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES), t.more(lines.length - MAX_LINES)] : lines).join('\n');
 
 /** Values of Secrets are never shown. */
 export function Diff({ changes, kind }) {
   if (!changes.length) return html`<${Quiet}>${t.diff.none}<//>`;
   const entry = change => {
-    const [removed, added] = kind.id === 'secrets' && holdsSecret(change)
+    const [removed, added] = isSecret(kind, change.path)
       ? [change.before, change.after].map(value => (value === undefined ? [] : [t.diff.secret]))
       : differing(linesOf(change.before), linesOf(change.after));
     return html`<li><code>${pathText(change.path)}</code>

@@ -1,22 +1,25 @@
 // A terminal emulator: xterm.js, which is loaded on first use. It draws on a canvas, so it needs no inline styles.
+import { ApiError } from '../api/client.js';
 import { t } from '../texts.js';
 
 const SCROLLBACK = 5000;
 
-let styles;
+let loading;
+let failures = 0;
 
-function loadStyles() {
-  return new Promise((onload, reject) => {
-    const onerror = () => {
-      styles = undefined;
-      reject(new Error(t.errors.unreachable));
-    };
-    document.head.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href: 'lib/xterm.css', onload, onerror }));
+const loadStyles = () => new Promise((onload, onerror) => {
+  document.head.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href: 'lib/xterm.css', onload, onerror }));
+});
+
+/** The libraries define the globals `Terminal` and `FitAddon`. A browser remembers a failed import, so each attempt has its own URL. */
+export function loadTerminal() {
+  loading ??= Promise.all([loadStyles(), ...['xterm', 'xterm-fit'].map(name => import(`../lib/${name}.js?${failures}`))]).catch(() => {
+    loading = undefined;
+    failures++;
+    throw new ApiError(0, { message: t.errors.unreachable });
   });
+  return loading;
 }
-
-/** The libraries define the globals `Terminal` and `FitAddon`. */
-export const loadTerminal = () => Promise.all([import('../lib/xterm.js'), import('../lib/xterm-fit.js'), (styles ??= loadStyles())]);
 
 /** xterm.js gives the rows the role `listitem`, but their parent no role. */
 export function setScreenReaderMode(terminal, on) {

@@ -58,7 +58,7 @@ async function whoAmI(signal) {
   return (await json('/apis/authentication.k8s.io/v1/selfsubjectreviews', { method: 'POST', body, signal })).status.userInfo;
 }
 
-export function TopBar({ namespace, ownNamespaces, at, menuOpen, onMenu }) {
+export function TopBar({ offer, namespace, ownNamespaces, at, menuOpen, onMenu }) {
   const [Open, setOpen] = useState();
   const user = useAsync(whoAmI, []).value;
   const open = dialog => () => setOpen(() => dialog);
@@ -71,6 +71,6 @@ export function TopBar({ namespace, ownNamespaces, at, menuOpen, onMenu }) {
     <button class="plain" aria-label=${t.theme} title=${t.theme} onClick=${switchTheme}>◐</button>
     <button class="plain help" aria-label=${t.help.title} title=${t.help.title} onClick=${open(Help)}>?</button>
     <button class="plain user" onClick=${open(Account)}>${user?.username ?? t.account.title}</button>
-    ${Open && html`<${Open} user=${user} onClose=${() => setOpen()} />`}
+    ${Open && html`<${Open} user=${user} offer=${offer} onClose=${() => setOpen()} />`}
   </header>`;
 }

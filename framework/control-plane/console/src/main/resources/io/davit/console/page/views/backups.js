@@ -4,9 +4,11 @@ import { Heading } from '../parts/basics.js';
 import { link } from '../route.js';
 import { t } from '../texts.js';
 
-export default function Backups({ namespace, at }) {
+const BACKUPS = 'backups.davit.io';
+
+export default function Backups({ offer, namespace, at }) {
   return html`<${Heading} title=${t.views.backups} note=${namespace || t.allNamespaces}>
-      <a class="button" href=${link(['list', 'backups.davit.io'])}>${t.backups.schedules}</a>
+      ${offer.kinds?.some(kind => kind.id === BACKUPS) && html`<a class="button" href=${link(['list', BACKUPS])}>${t.backups.schedules}</a>`}
     <//>
     <div class="cards"><${BackupRuns} namespace=${namespace} at=${at} /></div>`;
 }

@@ -1,15 +1,23 @@
-import { html, useMemo } from '../ui.js';
+import { html, isTransient, useAsync, useMemo } from '../ui.js';
+import { loadSchema } from '../api/schema.js';
+import { templateOf } from '../model/schema.js';
 import { Editor } from '../object/editor.js';
-import { Heading } from '../parts/basics.js';
+import { Heading, Loaded } from '../parts/basics.js';
 import { go, objectLink } from '../route.js';
 import { t } from '../texts.js';
 
+/** @param {{kind: import('../api/write.js').Kind, namespace: string, at?: number}} props */
 export default function Create({ kind, namespace, at }) {
   const skeleton = useMemo(() => ({
     apiVersion: kind.apiVersion,
     kind: kind.kind,
     metadata: { name: '', ...(kind.namespaced && { namespace: namespace || 'default' }) },
   }), []);
-  return html`<${Heading} title=${t.editor.create(kind.kind)} />
-    <${Editor} kind=${kind} object=${skeleton} at=${at} isNew focus onSaved=${({ metadata }) => go(objectLink(kind.id, metadata.namespace, metadata.name))} />`;
+  // a kind whose schema is not published starts with its metadata
+  const template = useAsync((/** @type {AbortSignal} */ signal) => loadSchema(kind, signal).then(templateOf, error => (isTransient(error) ? Promise.reject(error) : '')), []);
+  /** @param {any} created */
+  const open = ({ metadata }) => go(objectLink(kind.id, metadata.namespace, metadata.name));
+  /** @param {string} text */
+  const show = text => html`<${Editor} kind=${kind} object=${skeleton} template=${text} at=${at} isNew focus onSaved=${open} />`;
+  return html`<${Heading} title=${t.editor.create(kind.kind)} /><${Loaded} state=${template} show=${show} />`;
 }

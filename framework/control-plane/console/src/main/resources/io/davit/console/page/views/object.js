@@ -2,7 +2,7 @@
 import { html, useState } from '../ui.js';
 import { permission, useAllowed } from '../api/access.js';
 import { toExec } from '../api/exec.js';
-import { titleOf } from '../api/kinds.js';
+import { kindById, titleOf } from '../api/kinds.js';
 import { useObject } from '../api/live.js';
 import { hasHistory, useChanges } from '../api/time.js';
 import { useKeys } from '../keys.js';
@@ -49,12 +49,17 @@ export default function ObjectView({ kind, parts: [, , scope = '', name = '', wa
   const [draft] = useDraft(kind, { namespace, name });
   const orphan = !object && !at && !loading && draft?.base;
   const tab = orphan ? 'yaml' : tabs.includes(wanted) ? wanted : 'summary';
-  const restricted = kind.id === 'pods' ? { logs: [permission('get', kind, { namespace, name, subresource: 'log' })], shell: toExec(kind, { namespace, name }) } : {};
+  const restricted = {
+    list: [permission('list', kind, { namespace })],
+    events: kindById('events') ? [permission('list', kindById('events'), { namespace })] : [],
+    ...(kind.id === 'pods' && { logs: [permission('get', kind, { namespace, name, subresource: 'log' })], shell: toExec(kind, { namespace, name }) }),
+  };
   const allowed = useAllowed(restricted);
   const offered = tabs.filter(each => each === tab || !restricted[each] || allowed[each]);
   const tabLink = (other, more) => objectLink(kind.id, namespace, name, other, more);
   useKeys({ ...actionKeys(kind, at, { show: (other, more) => go(tabLink(other, more)), act: other => object && setAction(other) }), Escape: () => go(link(['list', kind.id])) });
-  const above = html`<a href=${link(['list', kind.id])}>${titleOf(kind)}</a>${namespace && html` / <a href=${link(['list', kind.id], { ns: namespace })}>${namespace}</a>`}`;
+  const listLink = (text, query) => (allowed.list ? html`<a href=${link(['list', kind.id], query)}>${text}</a>` : text);
+  const above = html`${listLink(titleOf(kind))}${namespace && html` / ${listLink(namespace, { ns: namespace })}`}`;
   const close = () => setAction();
   const showRestored = () => {
     close();

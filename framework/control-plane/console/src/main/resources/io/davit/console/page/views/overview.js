@@ -1,5 +1,5 @@
 // An overview of the cluster or a namespace: unhealthy objects, resource usage and recent changes.
-import { html, pause, useState, useTask } from '../ui.js';
+import { html, isTransient, pause, useState, useTask } from '../ui.js';
 import { isAllowed, permission, useAllowed } from '../api/access.js';
 import { eachAtOnce, pages } from '../api/client.js';
 import { isCustom, kindById, kinds, pathOf, titleOf } from '../api/kinds.js';
@@ -35,7 +35,7 @@ function useHealth(id, namespace, at) {
   const served = kindById(id);
   const { list } = useAllowed(served ? { list: [permission('list', served, { namespace })] } : {});
   const kind = list ? served : undefined;
-  /** @type {{columns: {name: string}[], rows: any[]}} */
+  /** @type {{columns: {name: string}[], rows: any[], loading?: boolean, error?: Error}} */
   const table = useTable(kind, { namespace, at, whole: id === 'nodes' });
   const [status, ready] = ['Status', 'Ready'].map(name => table.columns.findIndex(column => column.name === name));
   const troubles = table.rows.flatMap(row => {
@@ -44,7 +44,8 @@ function useHealth(id, namespace, at) {
     if (isTrouble(tone)) return [{ kind, row, tone, text: word }];
     return word !== 'Completed' && isShort(row.cells[ready]) ? [{ kind, row, tone: 'busy', text: t.overview.ready(row.cells[ready]) }] : [];
   });
-  return { ...table, kind, count: table.rows.length, healthy: table.rows.length - troubles.length, troubles, pending: served && list === undefined };
+  const loading = !table.error && (table.loading || !table.columns.length);
+  return { ...table, loading, kind, count: table.rows.length, healthy: table.rows.length - troubles.length, troubles, pending: served && list === undefined };
 }
 
 /**
@@ -73,25 +74,26 @@ function useCustomHealth(namespace, at) {
   const custom = kinds.use().filter(isCustom);
   const [all, setAll] = useState();
   useTask(async (/** @type {AbortSignal} */ signal) => {
+    const found = new Map();
     do {
       const start = performance.now();
-      const found = new Map();
+      found.clear();
       await eachAtOnce(custom, async (/** @type {Kind} */ kind) => {
         if (await isAllowed(permission('list', kind, { namespace }))) found.set(kind, await readHealth(kind, namespace, at, signal).catch(error => ({ kind, troubles: [], error })));
       });
       if (!signal.aborted) setAll(custom.flatMap(kind => found.get(kind) ?? []));
       await pause(Math.max(POLL_EVERY, REST_FACTOR * (performance.now() - start)), signal);
       while (document.hidden && !signal.aborted) await pause(POLL_EVERY, signal);
-    } while (!at && !signal.aborted);
+    } while ((!at || [...found.values()].some(each => isTransient(each.error))) && !signal.aborted);
   }, [custom.map(kind => kind.base + kind.plural).join(), at]);
   return all;
 }
 
 /** @param {Health} health */
-function Tile({ kind, count, healthy, troubles, error }) {
-  const [tone, note] = error ? ['', t.overview.unreadable] : troubles.length ? ['busy', t.overview.unwell(troubles.length)] : ['good', count > 0 && healthy === count && t.overview.well];
+function Tile({ kind, count, healthy, troubles, loading, error }) {
+  const [tone, note] = error ? ['', t.overview.unreadable] : troubles.length ? ['busy', t.overview.unwell(troubles.length)] : ['good', !loading && count > 0 && healthy === count && t.overview.well];
   return html`<a class="card tile" href=${link(['list', kind.id])}>
-    <span>${titleOf(kind)}</span><strong>${error ? '–' : count.toLocaleString('en')}</strong>
+    <span>${titleOf(kind)}</span><strong>${error ? '–' : loading ? '…' : count.toLocaleString('en')}</strong>
     ${note && html`<${Badge} tone=${tone}>${note}<//>`}
   </a>`;
 }
@@ -104,8 +106,8 @@ function Recent({ namespace, at }) {
   <//>`;
 }
 
-/** @param {{namespace: string, at?: number}} props */
-export default function Overview({ namespace, at }) {
+/** @param {{offer: {kinds?: Kind[]}, namespace: string, at?: number}} props */
+export default function Overview({ offer, namespace, at }) {
   const nodes = useHealth('nodes', namespace, at);
   const wanted = [useHealth('pods', namespace, at), useHealth('deployments.apps', namespace, at), nodes];
   const custom = useCustomHealth(namespace, at);
@@ -114,7 +116,10 @@ export default function Overview({ namespace, at }) {
   const builtIn = /** @type {Health[]} */ (wanted.filter(each => each.kind));
   // an empty custom kind only gets a tile where there is nothing else to start from
   const all = [...builtIn, ...(custom ?? []).filter(each => each.count !== 0 || !builtIn.length)];
-  if (!all.length) return html`${heading}<${Quiet}>${custom ? t.overview.nothingListable : t.loading}<//>`;
+  if (!all.length) {
+    const hint = offer.kinds?.some(kind => kind.namespaced) ? t.overview.selectKind : t.overview.noAccess(namespace);
+    return html`${heading}<p class="verdict">${custom && offer.kinds ? hint : t.loading}</p>`;
+  }
   const capacity = limitsOf(t.usage.allocatable, (/** @type {string} */ name) => nodes.rows.reduce((sum, row) => sum + quantity(row.object.status?.allocatable?.[name]), 0));
   const troubles = all.flatMap(each => each.troubles).sort((one, other) => Number(other.tone === 'bad') - Number(one.tone === 'bad'));
   const rows = troubles.slice(0, MOST).map(({ kind, row, tone, text, message }) => [
@@ -128,7 +133,7 @@ export default function Overview({ namespace, at }) {
     <div class="cards">
       <div class="column">
         <${Card} title=${t.overview.attention}>
-          <${SimpleTable} label=${t.overview.attention} columns=${t.overview.columns} rows=${rows} empty=${empty} />
+          <${SimpleTable} label=${t.overview.attention} columns=${t.overview.columns} rows=${rows} empty=${empty} stacks />
           ${troubles.length > MOST && html`<${Quiet}>${t.more(troubles.length - MOST)}<//>`}
         <//>
         ${kindById('pods') && html`<${Usage} path=${namespace ? `namespaces/${encodeURIComponent(namespace)}/pods` : nodes.kind ? 'nodes' : 'pods'} limits=${capacity} />`}
