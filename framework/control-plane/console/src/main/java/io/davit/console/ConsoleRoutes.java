@@ -220,6 +220,7 @@ final class ConsoleRoutes {
     }
 
     /** Keeps a watch, a log or a shell from outliving its session. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the close future is not needed
     void disconnectWhenSessionEnds(Visit visit, String secret) {
         visit.request()
                 .withConnection(connection -> Mono.delay(STREAM_CHECK_INTERVAL)
