@@ -28,7 +28,7 @@ install_maven() (
     # Otherwise Maven would use the .mvn directory of a project that contains this one.
     mkdir "$work/.mvn"
     echo "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC" >"$work/.mvn/jvm.config"
-    (cd "$work" && mvn -q -B -ntp org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy \
+    (cd "$work" && mvn -q -B -ntp org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
       -Dartifact="org.apache.maven:apache-maven:$version:tar.gz:bin" -DoutputDirectory="$work" -Dmdep.stripVersion=true) >&2
     mv "$work"/apache-maven-bin.tar.gz "$work/maven.tar.gz"
   else

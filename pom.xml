@@ -109,7 +109,7 @@
     <spring-boot-gradle-plugin.version>4.2.0</spring-boot-gradle-plugin.version>
     <!-- Spring Boot's, for the compiler plugins. -->
     <kotlin.version>2.4.21</kotlin.version>
-    <kubernetes-models.version>27.0.0</kubernetes-models.version>
+    <kubernetes-models.version>27.0.1</kubernetes-models.version>
     <kubernetes-models-with-enums.version>15.0.0</kubernetes-models-with-enums.version>
     <!-- Most tests finish before the optimizing compiler pays off. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
@@ -117,26 +117,26 @@
     <excludedGroups>e2e,slow</excludedGroups>
     <!-- The phase that builds the SBOMs and the executable jar, which only the packages need. -->
     <distribution.phase>none</distribution.phase>
-    <protobuf-maven-plugin.version>5.1.11</protobuf-maven-plugin.version>
+    <protobuf-maven-plugin.version>5.1.14</protobuf-maven-plugin.version>
     <!-- Not newer than Spring Boot's protobuf-java, which rejects code from a later protoc. -->
     <protoc.version>4.36.2</protoc.version>
-    <commonmark.version>0.29.0</commonmark.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <archunit.version>1.5.1</archunit.version>
-    <jimfs.version>1.3.1</jimfs.version>
-    <rgxgen.version>2.0</rgxgen.version>
+    <jimfs.version>1.3.2</jimfs.version>
+    <rgxgen.version>3.1</rgxgen.version>
     <kube-api-test.version>7.6.1</kube-api-test.version>
 
-    <error-prone.version>2.52.0</error-prone.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <!-- Warnings do not fail the build, and take half of the linter's time. -Derror-prone.warnings= shows them. -->
     <error-prone.warnings>-XepDisableAllWarnings</error-prone.warnings>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
     <sigstore.version>2.0.0</sigstore.version>
     <google-http-client.version>2.2.1</google-http-client.version>
     <guava.version>33.8.0-jre</guava.version>
     <error-prone-annotations.version>2.54.0</error-prone-annotations.version>
-    <checker-qual.version>3.55.1</checker-qual.version>
-    <spotless.version>3.11.0</spotless.version>
+    <checker-qual.version>4.5.0</checker-qual.version>
+    <spotless.version>3.12.0</spotless.version>
   </properties>
 
   <dependencyManagement>
@@ -241,7 +241,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <release>${java.version}</release>
             <parameters>true</parameters>
@@ -253,7 +253,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- With the default sizes, class loading and compilation trigger a full GC every few seconds. -->
             <argLine>${tests.jit} -XX:+UseSerialGC -Xms512m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -Xshare:auto --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true</argLine>
@@ -267,12 +267,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <!-- Netty and zstd load native libraries: without this, java -jar warns at each start. -->
           <configuration>
             <archive>
@@ -285,17 +285,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.1</version>
         </plugin>
         <!-- Generates the messages in src/main/protobuf. -->
         <plugin>
@@ -318,7 +318,7 @@
         <plugin>
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
-          <version>2.9.1</version>
+          <version>2.9.3</version>
           <executions>
             <execution>
               <phase>${distribution.phase}</phase>
@@ -366,7 +366,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <executions>
           <execution>
             <phase>${flatten.phase}</phase>
@@ -390,7 +390,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
-        <version>3.1.4</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <id>default-install</id>
@@ -491,7 +491,7 @@
           <plugin>
             <groupId>io.github.gitflow-incremental-builder</groupId>
             <artifactId>gitflow-incremental-builder</artifactId>
-            <version>4.7.0</version>
+            <version>4.8.1</version>
             <extensions>true</extensions>
             <configuration>
               <buildAll>true</buildAll>
@@ -522,7 +522,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.6.2</version>
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>require-url</id>
@@ -545,7 +545,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
+            <version>3.9.1</version>
             <executions>
               <execution>
                 <id>license</id>
@@ -596,7 +596,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals>
@@ -655,7 +655,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.6.2</version>
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>house-rules</id>

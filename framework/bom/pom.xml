@@ -43,23 +43,23 @@
     <rocksdb.version>11.14.0</rocksdb.version>
     <jetcd.version>0.8.7</jetcd.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
     <picocli.version>4.7.7</picocli.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <zt-exec.version>1.13.0</zt-exec.version>
     <re2j.version>1.9</re2j.version>
-    <smithy.version>1.74.0</smithy.version>
+    <smithy.version>1.74.1</smithy.version>
     <jgit.version>8.0.0.202612020050-r</jgit.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <!-- 0.15 words some errors differently than Kubernetes does. -->
     <cel.version>0.14.0</cel.version>
-    <awssdk.version>2.59.7</awssdk.version>
-    <azure-storage.version>12.37.2</azure-storage.version>
-    <azure-identity.version>1.19.0</azure-identity.version>
-    <azure-http.version>1.1.7</azure-http.version>
-    <azure-core.version>1.61.0</azure-core.version>
+    <awssdk.version>2.61.10</awssdk.version>
+    <azure-storage.version>12.37.3</azure-storage.version>
+    <azure-identity.version>1.19.1</azure-identity.version>
+    <azure-http.version>1.4.0</azure-http.version>
+    <azure-core.version>1.62.0</azure-core.version>
     <azure-json.version>1.5.1</azure-json.version>
-    <google-storage.version>v1-rev20261107-2.9.2</google-storage.version>
+    <google-storage.version>v1-rev20261117-2.9.4</google-storage.version>
     <google-api-client.version>2.9.4</google-api-client.version>
     <google-auth.version>1.61.0</google-auth.version>
     <zstd.version>1.6.0-3</zstd.version>
@@ -665,13 +665,13 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
       </plugin>
       <!-- Resolves the version and the project URL in installed and published POMs. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <executions>
           <execution>
             <phase>${flatten.phase}</phase>
@@ -694,7 +694,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
-        <version>3.1.4</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <id>default-install</id>
@@ -729,7 +729,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.6.2</version>
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>require-url</id>

@@ -20,7 +20,7 @@
     <dependency>
       <groupId>org.codehaus.plexus</groupId>
       <artifactId>plexus-compiler-javac</artifactId>
-      <version>2.15.0</version>
+      <version>2.20.1</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -14,8 +14,8 @@
   <description>Generates CRDs, RBAC rules and a Helm chart from an operator's classes during a Maven build.</description>
 
   <properties>
-    <maven.version>3.9.12</maven.version>
-    <maven-plugin-tools.version>3.15.2</maven-plugin-tools.version>
+    <maven.version>3.10.3</maven.version>
+    <maven-plugin-tools.version>3.16.0</maven-plugin-tools.version>
   </properties>
 
   <dependencies>
