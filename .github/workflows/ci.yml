@@ -22,7 +22,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 300
     container:
-      image: golang:1-bookworm
+      image: golang:1.27-bookworm
       # The tests start Kubernetes nodes, whose files cannot be on the container's overlay file system.
       options: --privileged --cgroupns=host --init --volume /tmp --volume /lib/modules:/lib/modules:ro
     steps:

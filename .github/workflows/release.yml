@@ -19,7 +19,7 @@ jobs:
     needs: test
     runs-on: ubuntu-24.04
     timeout-minutes: 90
-    container: golang:1-bookworm
+    container: golang:1.27-bookworm
     environment: release
     steps:
       - uses: actions/checkout@v5

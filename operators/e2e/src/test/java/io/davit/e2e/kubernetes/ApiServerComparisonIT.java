@@ -20,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class ApiServerComparisonIT {
 
-    /** Debian's Python, which has PyYAML from {@code .ci/install}. */
-    private static final String APIDIFF_COMMAND = "/usr/bin/python3 -B operators/e2e/src/test/python/apidiff";
+    private static final String APIDIFF_COMMAND = "python3 -B operators/e2e/src/test/python/apidiff";
 
     private static final String CONTROLLERS_FLAG = "--controllers=serviceaccount-controller";
 

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class EtcdOperatorIT {
 
-    /** Debian's Python, which has PyYAML from {@code .ci/install}. */
-    private static final String DRILL_COMMAND = "/usr/bin/python3 -B operators/e2e/src/test/python/etcddrill";
+    private static final String DRILL_COMMAND = "python3 -B operators/e2e/src/test/python/etcddrill";
 
     @Test
     void keepsQuorumAndDataThroughEveryProcedure(
