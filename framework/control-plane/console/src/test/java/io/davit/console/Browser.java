@@ -228,7 +228,8 @@ public final class Browser implements AutoCloseable {
                       problems: [...document.querySelectorAll('.problem')].map(each => each.textContent),
                       links: [...document.querySelectorAll('a')].map(each => each.hash.slice(2)),
                     }""");
-            if (!view.path("problems").isEmpty() || view.path("title").asString().equals("Not found")) {
+            if (!view.path("problems").isEmpty()
+                    || view.path("title").asString().equals("Not found")) {
                 errors.add(address + " " + view.path("problems"));
             }
             view.path("links").values().stream()

@@ -143,7 +143,7 @@ final class OperatorPermissions {
                 "",
                 "secrets",
                 List.of(external.encryptionKeySecretName()),
- external.logsCleanups() ? List.of("get", "patch") : List.of("get"),
+                external.logsCleanups() ? List.of("get", "patch") : List.of("get"),
                 reason));
         // RBAC cannot restrict create to a name.
         permissions.add(new Permission(PermissionScope.OWN, "", "secrets", List.of(), List.of("create"), reason));

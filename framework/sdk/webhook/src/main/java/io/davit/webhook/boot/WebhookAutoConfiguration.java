@@ -89,10 +89,12 @@ public final class WebhookAutoConfiguration {
     }
 
     @Bean
-    ServedWebhooks davitServedWebhooks(ObjectProvider<Webhooks> webhooks, KubernetesJson json, Conversions conversions) {
-        ServedWebhooks.Use use = new ConversionReviews(json.mapper(), conversions).crdNames().isEmpty()
-                ? ServedWebhooks.Use.ADMISSION
-                : ServedWebhooks.Use.CONVERSION;
+    ServedWebhooks davitServedWebhooks(
+            ObjectProvider<Webhooks> webhooks, KubernetesJson json, Conversions conversions) {
+        ServedWebhooks.Use use =
+                new ConversionReviews(json.mapper(), conversions).crdNames().isEmpty()
+                        ? ServedWebhooks.Use.ADMISSION
+                        : ServedWebhooks.Use.CONVERSION;
         return () -> webhooks.getObject().isRunning() ? use : ServedWebhooks.Use.NONE;
     }
 

@@ -242,7 +242,8 @@ class MandatoryChecksTest {
     void isNotReadyWhileItsOnlyOperatorLacksItsCrd() throws IOException {
         try (ConfigurableApplicationContext application = startOperator(Boats.class)) {
             Operators operators = application.getBean(Operators.class);
-            Await.atMost(Duration.ofSeconds(30)).until(() -> operators.startupError().isPresent());
+            Await.atMost(Duration.ofSeconds(30))
+                    .until(() -> operators.startupError().isPresent());
 
             assertThat(application.getBean(ApplicationAvailability.class).getReadinessState())
                     .isEqualTo(ReadinessState.REFUSING_TRAFFIC);

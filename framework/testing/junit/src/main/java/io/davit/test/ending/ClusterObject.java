@@ -48,7 +48,10 @@ public final class ClusterObject {
         // These digests cover the run's namespace.
         fields.keySet()
                 .removeIf(path -> path.endsWith("/target-resource-hash") || path.endsWith("/target-owner-digest"));
-        fields.keySet().removeIf(path -> path.contains("/StateRecorded].") || path.contains("AttemptFailed].") || path.endsWith("ExternalState].reason"));
+        fields.keySet()
+                .removeIf(path -> path.contains("/StateRecorded].")
+                        || path.contains("AttemptFailed].")
+                        || path.endsWith("ExternalState].reason"));
         fields.replaceAll((path, value) ->
                 path.endsWith("Succeeded].message") ? value.replaceFirst("^\\[failed attempts: \\d+] ", "") : value);
         return new Item(object.path("kind").asText(), name, fields, isSecret);

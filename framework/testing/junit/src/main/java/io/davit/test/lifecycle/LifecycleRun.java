@@ -78,7 +78,9 @@ final class LifecycleRun implements AutoCloseable {
                 checkRejectedEdit();
             }
             // If the operator stops before it has reacted to these, records are lost, which takes an administrator.
-            if (!(action instanceof Action.Replace || action instanceof Action.Recreate || action instanceof Action.ApplySavedCopy)) {
+            if (!(action instanceof Action.Replace
+                    || action instanceof Action.Recreate
+                    || action instanceof Action.ApplySavedCopy)) {
                 interruptions.schedule(interruptionsFrom(index + 1));
             }
             int line = trace.size();

@@ -1,7 +1,7 @@
 package io.davit.test.lifecycle;
 
-import io.davit.operator.plan.ExternalPlan;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
@@ -30,8 +30,8 @@ enum Situation {
     FORMER_LEADER,
     EVERY_SPEC,
     ADMINISTRATION,
- BUSY_INPUT,
- SAVED_COPY;
+    BUSY_INPUT,
+    SAVED_COPY;
 
     private static final Event PAUSE = Event.whenIdle(new Action.Wait(Duration.ofSeconds(5)));
     private static final Event RESTART = Event.whenIdle(new Action.RequestDisruption(false, 0));
@@ -139,7 +139,10 @@ enum Situation {
                                 PAUSE,
                                 Event.whenIdle(new Action.Rest())))
                         .toList();
-            case BUSY_INPUT -> scenario.findBusyObject().stream().map(any -> Event.whenIdle(new Action.ChangeOften())).toList();
+            case BUSY_INPUT ->
+                scenario.findBusyObject().stream()
+                        .map(any -> Event.whenIdle(new Action.ChangeOften()))
+                        .toList();
             case SAVED_COPY ->
                 scenario.harsh() && new ExternalPlan(plan).logsCleanups()
                         ? List.of(Event.whenIdle(new Action.Rest()), Event.whenIdle(new Action.ApplySavedCopy()), PAUSE)

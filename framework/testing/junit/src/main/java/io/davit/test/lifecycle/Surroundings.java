@@ -1,6 +1,5 @@
 package io.davit.test.lifecycle;
 
-import java.util.function.Function;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -30,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -224,7 +224,7 @@ final class Surroundings {
             return Optional.empty();
         }
         StoredObject saved = installation.resource().orElseThrow();
- String deletion = delete();
+        String deletion = delete();
         installation.awaitDeletion();
         journal.add(new Journal.RecordLost());
         return Optional.of(deletion + ", and then " + creation.apply(saved));
@@ -269,7 +269,7 @@ final class Surroundings {
         installation.require(
                 Promise.FINALIZES, () -> installation.resource().map(it -> "its dependents are not orphaned"));
         JsonNode status = saved.json().get("status");
- installation.create(copyOf(saved));
+        installation.create(copyOf(saved));
         if (withStatus && status != null) {
             installation.resourceClient().subresource("status").patch(MERGE, "{\"status\": " + status + "}");
         }

@@ -26,7 +26,9 @@ import org.springframework.core.CollectionFactory;
 public record ValueCopy(ApiClient api) {
     public Object of(Object value) {
         return switch (value) {
-            case HasMetadata object when object.getMetadata() instanceof ObservedMeta || Unreadable.findMarker(object).isPresent() -> DeepCopy.copy(api, object);
+            case HasMetadata object
+            when object.getMetadata() instanceof ObservedMeta
+                    || Unreadable.findMarker(object).isPresent() -> DeepCopy.copy(api, object);
             case KubernetesResource model -> ofModel(model);
             case JsonNode tree -> tree.deepCopy();
             case Optional<?> optional -> optional.map(this::of);

@@ -167,7 +167,12 @@ final class BlueprintGenerator {
     /** Adds an account, a task that prepares it, and a call that relies on both. */
     private void addMigratedAccount() {
         String name = nextName(Form.ACCOUNT);
-        Method account = new Method(name, Form.ACCOUNT, List.of(), "", List.of(new Parameter("Optional<String>", name), new Parameter("ExternalIdentity", "identity")));
+        Method account = new Method(
+                name,
+                Form.ACCOUNT,
+                List.of(),
+                "",
+                List.of(new Parameter("Optional<String>", name), new Parameter("ExternalIdentity", "identity")));
         methods.add(account);
         addCompanions(account);
         append(Form.QUERY, account, append(Form.MIGRATION, account));
@@ -177,7 +182,9 @@ final class BlueprintGenerator {
         String name = nextName(form);
         List<Parameter> parameters = Stream.of(sources)
                 .map(source -> new Parameter(
-                        source.form().cardinality == Cardinality.OPTIONAL ? source.form().returnType() : source.form().resultType(),
+                        source.form().cardinality == Cardinality.OPTIONAL
+                                ? source.form().returnType()
+                                : source.form().resultType(),
                         source.name()))
                 .toList();
         methods.add(new Method(name, form, attributes(form, name), "", parameters));

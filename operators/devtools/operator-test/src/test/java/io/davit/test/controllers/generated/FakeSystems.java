@@ -1,7 +1,5 @@
 package io.davit.test.controllers.generated;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.davit.operator.Disruption;
 import io.davit.operator.ExternalIdentity;
 import io.davit.operator.Resources;
@@ -9,9 +7,11 @@ import io.davit.test.lifecycle.ManagedSystems;
 import io.davit.test.lifecycle.Testbed;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -22,7 +22,7 @@ final class FakeSystems implements ManagedSystems {
     private final List<String> misuses = new ArrayList<>();
     private final Map<String, ReplicatedSystem> systemsByPrefix = new TreeMap<>();
     private final Set<String> migratedIds = new HashSet<>();
- private Supplier<Map<String, Boolean>> members = Map::of;
+    private Supplier<Map<String, Boolean>> members = Map::of;
     private AccountService accounts;
 
     FakeSystems(Map<String, String> openAccounts) {
@@ -35,7 +35,7 @@ final class FakeSystems implements ManagedSystems {
         members = next;
         misuses.clear();
         systemsByPrefix.clear();
- migratedIds.clear();
+        migratedIds.clear();
         openAccounts.clear();
         accounts = new AccountService(openAccounts, misuses::add);
     }

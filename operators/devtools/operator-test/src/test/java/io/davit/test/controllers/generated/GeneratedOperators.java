@@ -1,6 +1,5 @@
 package io.davit.test.controllers.generated;
 
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Check;
@@ -19,6 +18,7 @@ import io.davit.test.lifecycle.Style;
 import io.davit.test.lifecycle.Testbed;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -38,7 +38,8 @@ final class TargetGenerator {
                 .anyMatch(other -> other.form() == Form.PARTIAL || (other.form() == Form.PODS && form == Form.CLAIMS));
         return (form.role == Role.DESIRED || form.role == Role.RELATED)
                 && !form.isGuarded()
-                && form != Form.BUDGET && form != Form.FEED
+                && form != Form.BUDGET
+                && form != Form.FEED
                 && !neededAtHome;
     }
 

@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.reconcile.task;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.Cleanup;
@@ -20,6 +19,7 @@ import io.davit.operator.runtime.reconcile.TestObjects;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -195,7 +195,7 @@ class TaskSubjectsTest {
         namespace.edit("a", "note: edited");
         TestServer.await("the resource is ready", () -> {
             operator.advance(Duration.ofSeconds(1));
- operator.reconcileOrRetry("a");
+            operator.reconcileOrRetry("a");
             return namespace.condition("a", "Ready").startsWith("True");
         });
 
