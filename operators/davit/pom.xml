@@ -456,7 +456,7 @@
               <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>
-          <!-- Has the URL of Maven Central, which this build's settings may have replaced. -->
+          <!-- Has the URL of Maven Central, which this build's settings may have replaced. From Maven 3.10 on, it has only a placeholder. -->
           <execution>
             <id>super-pom</id>
             <phase>generate-resources</phase>
@@ -464,7 +464,7 @@
               <goal>unpack</goal>
             </goals>
             <configuration>
-              <artifact>org.apache.maven:maven-model-builder:${maven.version}</artifact>
+              <artifact>org.apache.maven:maven-model-builder:3.9.12</artifact>
               <includes>**/pom-4.0.0.xml</includes>
               <outputDirectory>${project.build.outputDirectory}/wrappers</outputDirectory>
               <overWriteReleases>true</overWriteReleases>
