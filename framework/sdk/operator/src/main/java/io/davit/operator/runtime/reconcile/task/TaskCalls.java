@@ -104,6 +104,10 @@ public record TaskCalls(
         return backgroundWork.isRunning(Key.of(resource), step) ? new CallState.Stopping(false) : CallState.NONE;
     }
 
+    HasMetadata withoutStatus(HasMetadata resource) {
+        return api.value(api.tree(resource).without("status"), resource.getClass());
+    }
+
     long digest(Arguments arguments) {
         return ArgumentDigest.compute(api, arguments);
     }

@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile.task;
 
 import io.davit.operator.Done;
 import io.davit.operator.TaskState;
+import io.davit.operator.plan.Input;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.InvalidResultException;
@@ -18,6 +19,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,14 +37,24 @@ public final class TaskMethod {
      *
      * @param waiters those who wait for the status that this reconciliation writes
      * @param arguments those of an attempt that it may start
+     * @param subject null to keep the stored one
      */
     record Decision(
             Facts facts,
             Transition transition,
             List<CompletableFuture<Boolean>> waiters,
-            @Nullable Arguments arguments) {
+            @Nullable Arguments arguments,
+            @Nullable TaskSubject subject) {
         Optional<TaskRecord> record() {
             return Optional.ofNullable(transition.record());
+        }
+
+        boolean beginsAttemptOrRun() {
+            return facts.stored() == null || transition.startsAttempt();
+        }
+
+        Decision withSubject(TaskSubject current) {
+            return new Decision(facts, transition, waiters, arguments, current);
         }
     }
 
@@ -60,23 +72,7 @@ public final class TaskMethod {
     }
 
     Decision advance(HasMetadata resource, Instant now) throws Exception {
-        return advance(resource, storedRecord(resource).orElse(null), true, now);
-    }
-
-    /** Decides as if the task had never run. The status is that of the earlier run, so it says nothing about this one. */
-    Decision startOver(HasMetadata resource, Instant now) throws Exception {
-        return advance(resource, null, false, now);
-    }
-
-    /** Returns whether the stored run was against other external work. */
-    boolean isOutdated(HasMetadata resource, TaskSubject current) {
-        return TaskCondition.readSubject(step, calls.conditionsOf(resource))
-                .filter(current::replaces)
-                .isPresent();
-    }
-
-    private Decision advance(HasMetadata resource, @Nullable TaskRecord stored, boolean readsStatus, Instant now)
-            throws Exception {
+        TaskRecord stored = storedRecord(resource).orElse(null);
         boolean finished = stored != null && stored.isFinished();
         if (finished) {
             lastAttempt = null;
@@ -95,7 +91,7 @@ public final class TaskMethod {
         if (attempt != null && !step.isVoid()) {
             unstoredStatus = attempt.runningCall().latestValue().orElse(null);
         }
-        StatusVerdict verdict = finished || !readsStatus || call instanceof CallState.Active
+        StatusVerdict verdict = finished || call instanceof CallState.Active
                 ? StatusVerdict.UNFINISHED
                 : calls.readStatus(step, resource, latestResult(resource).orElse(null));
         String request = calls.requestOf(step, resource);
@@ -117,7 +113,32 @@ public final class TaskMethod {
                 facts,
                 transition,
                 attempt != null && attempt.runningCall().isInterrupted() ? List.of() : waiters,
+                null,
                 null);
+    }
+
+    /** Decides as if the task had never run. The status is that of the earlier run, so it says nothing about this one. */
+    Decision startOver(HasMetadata resource, Instant now) {
+        unstoredStatus = null;
+        Facts facts = new Facts(
+                null,
+                calls.stateOfEarlierCall(step, resource),
+                false,
+                null,
+                calls.isCancelled(step, resource),
+                StatusVerdict.UNFINISHED,
+                calls.requestOf(step, resource),
+                now);
+        Transition transition = transitions.advance(TaskPhase.INITIAL, facts);
+        phase = transition.phase();
+        return new Decision(facts, transition, List.of(), null, null);
+    }
+
+    /** Returns whether the stored run was against other external work. */
+    boolean isOutdated(HasMetadata resource, TaskSubject current) {
+        return TaskCondition.readSubject(step, calls.conditionsOf(resource))
+                .filter(current::replaces)
+                .isPresent();
     }
 
     /** Returns whether an attempt has ended by itself, and no reconciliation has stored how. */
@@ -138,10 +159,23 @@ public final class TaskMethod {
         return transitions.mayAnnounce(decision.transition(), decision.facts());
     }
 
-    Decision announce(Decision decision, Arguments arguments) {
+    Decision announce(Decision decision, Arguments arguments, HasMetadata resource) {
         Transition transition = transitions.announce(decision.transition(), calls.digest(arguments), decision.facts());
         phase = transition.phase();
-        return new Decision(decision.facts(), transition, decision.waiters(), arguments);
+        Arguments given = hasStatusOfEarlierRun(decision.facts().stored() == null, resource)
+                ? arguments.with(Input.Resource.class, calls.withoutStatus(arguments.resource()))
+                : arguments;
+        return new Decision(decision.facts(), transition, decision.waiters(), given, null);
+    }
+
+    /** The checkpoints of a run against other external work would make this run skip its own. */
+    private boolean hasStatusOfEarlierRun(boolean firstDecision, HasMetadata resource) {
+        List<Condition> stored = calls.conditionsOf(resource);
+        return !step.isVoid()
+                && unstoredStatus == null
+                && TaskCondition.readSubject(step, stored)
+                        .filter(subject -> firstDecision || subject.awaitsStatus())
+                        .isPresent();
     }
 
     StepOutcome outcome(Decision decision, HasMetadata resource) {
@@ -157,13 +191,17 @@ public final class TaskMethod {
     }
 
     List<Condition> conditions(Decision decision, HasMetadata resource) {
-        return decision.record()
-                .map(record -> TaskCondition.write(step, record, calls.conditionsOf(resource)))
-                .orElse(List.of());
-    }
-
-    Condition toCondition(TaskSubject subject) {
-        return TaskCondition.write(step, subject);
+        if (!(decision.transition().record() instanceof TaskRecord record)) {
+            return List.of();
+        }
+        List<Condition> stored = calls.conditionsOf(resource);
+        List<Condition> conditions = new ArrayList<>(TaskCondition.write(step, record, stored));
+        Optional.ofNullable(decision.subject())
+                .or(() -> TaskCondition.readSubject(step, stored))
+                .map(subject -> subject.awaitingStatus(
+                        hasStatusOfEarlierRun(decision.facts().stored() == null, resource)))
+                .ifPresent(subject -> conditions.add(TaskCondition.write(step, subject)));
+        return conditions;
     }
 
     /** Lets the {@code @Ready} method of a task that has succeeded reject a later status. */
@@ -217,7 +255,9 @@ public final class TaskMethod {
     public Optional<Object> latestResult(HasMetadata resource) {
         return step.isVoid()
                 ? storedRecord(resource).filter(TaskMethod::hasSucceeded).map(any -> Done.INSTANCE)
-                : reportedStatus().or(() -> Optional.ofNullable(((CustomResource<?, ?>) resource).getStatus()));
+                : reportedStatus()
+                        .or(() -> Optional.<Object>ofNullable(((CustomResource<?, ?>) resource).getStatus())
+                                .filter(any -> !hasStatusOfEarlierRun(false, resource)));
     }
 
     TaskState<Object> toTaskState(Decision decision, HasMetadata resource) {

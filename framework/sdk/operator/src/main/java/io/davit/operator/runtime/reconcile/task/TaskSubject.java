@@ -20,11 +20,14 @@ import java.util.stream.Stream;
  * @param resource a digest of the resource's namespace and name
  * @param keysByMethod digests of the methods' names and keys. The key is empty for a method that has none.
  * @param certain whether a different key proves that the work was replaced
+ * @param awaitsStatus whether the resource's status is still that of a run against other work
  */
-public record TaskSubject(String resource, SortedMap<String, String> keysByMethod, boolean certain) {
-    public static final TaskSubject ANOTHER_RESOURCE = new TaskSubject("other", new TreeMap<>(), true);
+public record TaskSubject(
+        String resource, SortedMap<String, String> keysByMethod, boolean certain, boolean awaitsStatus) {
+    public static final TaskSubject ANOTHER_RESOURCE = new TaskSubject("other", new TreeMap<>(), true, false);
 
     private static final String PREFIX = "Keys:";
+    private static final String AWAITS_STATUS = ",new";
 
     public static TaskSubject of(Key resource, List<Step> methods, StateRecord record) {
         SortedMap<String, String> keys = new TreeMap<>();
@@ -32,11 +35,15 @@ public record TaskSubject(String resource, SortedMap<String, String> keysByMetho
             String key = record.idempotencyKey(method.stateKey());
             keys.put(digest(method.stateKey()), key.isEmpty() ? "" : digest(key));
         }
-        return new TaskSubject(digest(resource.toString()), keys, !record.hasGuessedKeys());
+        return new TaskSubject(digest(resource.toString()), keys, !record.hasGuessedKeys(), false);
     }
 
     private static String digest(String text) {
         return HexFormat.of().toHexDigits((int) Digest.compute(TextNode.valueOf(text)));
+    }
+
+    TaskSubject awaitingStatus(boolean value) {
+        return new TaskSubject(resource, keysByMethod, certain, value);
     }
 
     /** A method that the task has gained or lost since it ran changes nothing. */
@@ -55,7 +62,8 @@ public record TaskSubject(String resource, SortedMap<String, String> keysByMetho
                 + keysByMethod.entrySet().stream()
                         .filter(each -> !each.getValue().isEmpty())
                         .map(each -> "," + each.getKey() + ":" + each.getValue())
-                        .collect(Collectors.joining());
+                        .collect(Collectors.joining())
+                + (awaitsStatus ? AWAITS_STATUS : "");
     }
 
     static Optional<TaskSubject> parse(String reason) {
@@ -68,6 +76,6 @@ public record TaskSubject(String resource, SortedMap<String, String> keysByMetho
                 .map(part -> part.split(":", -1))
                 .filter(pair -> pair.length == 2)
                 .forEach(pair -> keys.put(pair[0], pair[1]));
-        return Optional.of(new TaskSubject(parts[0], keys, true));
+        return Optional.of(new TaskSubject(parts[0], keys, true, reason.endsWith(AWAITS_STATUS)));
     }
 }

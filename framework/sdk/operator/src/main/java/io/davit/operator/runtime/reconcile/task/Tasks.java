@@ -36,7 +36,6 @@ public final class Tasks {
     private final Consumer<HasMetadata> firstRunCheck;
     private final Map<String, TaskMethod.Decision> decisions = new LinkedHashMap<>();
     private final Map<String, Failure> failures = new HashMap<>();
-    private final Map<String, TaskSubject> subjects = new LinkedHashMap<>();
 
     /**
      * @param methods by name
@@ -95,29 +94,20 @@ public final class Tasks {
         }
         boolean outdated =
                 subject.filter(each -> task.isOutdated(resource, each)).isPresent();
-        if (outdated && decision.facts().stored() instanceof TaskRecord stored && stored.isFinished()) {
-            try {
+        if (outdated && decision.facts().stored() instanceof TaskRecord stored) {
+            if (stored.isFinished()) {
                 decision = task.startOver(resource, scope.now());
-            } catch (Exception e) {
-                return Failure.of(resource, step.name(), e).outcome();
+                decisions.put(step.name(), decision);
+                putState(step, scope);
+            } else if (decision.record().filter(TaskRecord::isFinished).isPresent()) {
+                // The work was replaced during this run, so the next reconciliation starts over.
+                StepResult.InProgress again = StepResult.InProgress.of(step, false);
+                return new StepOutcome(again, Report.of(again.cause())).and(Requeue.IMMEDIATELY);
             }
-            decisions.put(step.name(), decision);
-            putState(step, scope);
-        } else if (outdated
-                && decision.facts().stored() != null
-                && decision.record().filter(TaskRecord::isFinished).isPresent()) {
-            // The work was replaced during this run, so the next reconciliation starts over.
-            StepResult.InProgress again = StepResult.InProgress.of(step, false);
-            return new StepOutcome(again, Report.of(again.cause())).and(Requeue.IMMEDIATELY);
         }
         StepOutcome outcome = run(step, decision, scope, resolver, obstacle);
-        TaskMethod.Decision last = Objects.requireNonNull(decisions.get(step.name()));
-        if (last.record().isPresent()
-                && (!outdated
-                        || last.facts().stored() == null
-                        || last.transition().startsAttempt())) {
-            subject.ifPresent(each -> subjects.put(step.name(), each));
-        }
+        subject.ifPresent(current -> decisions.computeIfPresent(
+                step.name(), (any, last) -> !outdated || last.beginsAttemptOrRun() ? last.withSubject(current) : last));
         return outcome;
     }
 
@@ -139,7 +129,7 @@ public final class Tasks {
             if (obstacle.get().orElse(null) instanceof Problem problem) {
                 return StepOutcome.unavailable(problem);
             }
-            TaskMethod.Decision announced = task.announce(decision, arguments);
+            TaskMethod.Decision announced = task.announce(decision, arguments, resource);
             decisions.put(step.name(), announced);
             return task.outcome(announced, resource);
         });
@@ -167,7 +157,7 @@ public final class Tasks {
     public List<Condition> conditions() {
         List<Condition> conditions = new ArrayList<>();
         decisions.forEach((name, decision) -> conditions.addAll(method(name).conditions(decision, resource)));
-        subjects.forEach((name, subject) -> conditions.add(method(name).toCondition(subject)));
+
         return conditions;
     }
 

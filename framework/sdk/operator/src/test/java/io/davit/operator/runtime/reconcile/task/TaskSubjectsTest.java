@@ -11,6 +11,8 @@ import io.davit.operator.Gone;
 import io.davit.operator.Operator;
 import io.davit.operator.Resources;
 import io.davit.operator.Task;
+import io.davit.operator.TaskContext;
+import io.davit.operator.Waiting;
 import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.reconcile.Site;
 import io.davit.operator.runtime.reconcile.SteppedOperator;
@@ -103,6 +105,26 @@ class TaskSubjectsTest {
     }
 
     @Operator(name = "sites")
+    final class Imports {
+        @External(keep = true)
+        void bucket(Site site) {}
+
+        @Task
+        Site.Status fill(Site site, Done bucket, TaskContext<Site.Status> task) throws InterruptedException {
+            String checkpoint =
+                    site.getStatus() == null ? null : site.getStatus().note();
+            runs.add("from " + checkpoint);
+            if (runs.size() == 3) {
+                task.checkpoint(new Site.Status("half", null));
+            }
+            if (runs.size() == 2 || runs.size() == 3) {
+                throw new Waiting("Busy", "the bucket is busy");
+            }
+            return new Site.Status("all", null);
+        }
+    }
+
+    @Operator(name = "sites")
     final class Buckets {
         @External(keep = true)
         void bucket(Site site) {}
@@ -187,6 +209,22 @@ class TaskSubjectsTest {
     }
 
     @Test
+    void copyContinuesOnlyFromItsOwnCheckpoints() {
+        Site saved = save(new Imports());
+        create(staging, saved);
+        copyStatus(staging, saved);
+
+        stagingOperator.start(new Imports());
+        TestServer.await("the copy is ready", () -> {
+            stagingOperator.advance(Duration.ofMinutes(1));
+            stagingOperator.reconcileOrRetry("a");
+            return staging.condition("a", "Ready").startsWith("True");
+        });
+
+        assertThat(runs).containsExactly("from null", "from null", "from null", "from half");
+    }
+
+    @Test
     void replacedExternalResourceGetsTheTaskBeforeTheResourceIsReady() {
         Accounts accounts = new Accounts();
         save(accounts);
@@ -227,10 +265,7 @@ class TaskSubjectsTest {
                 .forEach(kind -> namespace.names(kind).forEach(name -> namespace.delete(kind, name)));
         create(namespace, saved);
         if (withStatus) {
-            namespace.patchStatus(
-                    Site.class,
-                    "a",
-                    TestObjects.API.valueTree(saved.getStatus()).toString().replaceAll("^.|.$", ""));
+            copyStatus(namespace, saved);
         }
         operator.start(release);
         finishTasks(operator);
@@ -247,6 +282,13 @@ class TaskSubjectsTest {
                 .withFinalizers(saved.getMetadata().getFinalizers())
                 .build());
         place.client().resource(copy).create();
+    }
+
+    private static void copyStatus(TestNamespace place, Site saved) {
+        place.patchStatus(
+                Site.class,
+                "a",
+                TestObjects.API.valueTree(saved.getStatus()).toString().replaceAll("^.|.$", ""));
     }
 
     private static void finishTasks(SteppedOperator process) {
