@@ -46,7 +46,7 @@ public final class UnsupportedFeatures {
         // There is no cgroup for the pod, so each container would get the whole limit.
         if (spec.getResources() != null
                 && !spec.getResources().getLimits().isEmpty()
-                && PodContainers.initAndAppContainers(pod).count() > 1) {
+                && runsContainersConcurrently(spec)) {
             fields.add("spec.resources.limits with several containers");
         }
         if (spec.getSecurityContext() != null
@@ -76,6 +76,11 @@ public final class UnsupportedFeatures {
                 .filter(pod.getMetadata().getAnnotations()::containsKey)
                 .reduce((first, second) -> first + ", " + second)
                 .map(names -> "The network of the built-in node ignores " + names + ".");
+    }
+
+    private static boolean runsContainersConcurrently(PodSpec spec) {
+        return spec.getContainers().size() > 1
+                || spec.getInitContainers().stream().anyMatch(each -> "Always".equals(each.getRestartPolicy()));
     }
 
     private static List<String> findRestartPolicies(String path, List<Container> containers, String supported) {

@@ -22,6 +22,7 @@ class UnsupportedFeaturesTest {
             containers: [{name: c, restartPolicy: Never}]                               | spec.containers[0].restartPolicy=Never
             containers: [{name: c}], hostUsers: false                                   | spec.hostUsers=false
             containers: [{name: c}, {name: d}], resources: {limits: {memory: 1Gi}}      | spec.resources.limits
+            initContainers: [{name: s, restartPolicy: Always}], containers: [{name: c}], resources: {limits: {cpu: 1}} | spec.resources.limits
             containers: [{name: c}], securityContext: {supplementalGroupsPolicy: Strict} | supplementalGroupsPolicy=Strict
             """)
     void refusesAPodOnlyIfItHasNeverStarted(String spec, String field) {
@@ -38,7 +39,7 @@ class UnsupportedFeaturesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             initContainers: [{name: sidecar, restartPolicy: Always}], containers: [{name: c, restartPolicy: Always}]
-            containers: [{name: c}], resources: {limits: {memory: 1Gi}}
+            initContainers: [{name: i}], containers: [{name: c}], resources: {limits: {memory: 1Gi}}
             containers: [{name: c}, {name: d}], resources: {requests: {memory: 1Gi}}
             containers: [{name: c}], securityContext: {supplementalGroupsPolicy: Strict}
             """)
