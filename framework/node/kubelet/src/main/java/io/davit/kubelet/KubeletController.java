@@ -179,7 +179,7 @@ public final class KubeletController implements Controller {
         NodeHeartbeats heartbeat =
                 new NodeHeartbeats(cluster, clients, nodes, runtime, kubeletEndpoint, definitionsByName.size());
         PodSynchronizer podSynchronizer =
-                new PodSynchronizer(cluster, clients::forNode, runtime, new PvcMounts(cluster)::acquireAll);
+                new PodSynchronizer(cluster, clients::forNode, runtime, new PvcMounts(cluster)::mountAll);
         PodIpAllocator addresses = new PodIpAllocator(definitionsByName, pods);
         PodAdmitter podAdmitter = new PodAdmitter(pods, nodes);
         EvictionManager evictions = new EvictionManager(

@@ -156,10 +156,12 @@ class NodeOutagesTest {
         String volume = machine.kubectl("get pvc data -o 'jsonpath={.spec.volumeName}'");
         machine.kubectl("patch pv " + volume + " -p '{\"spec\":{\"mountOptions\":[\"noexec\"]}}'");
         createPodWithPvc("successor", 1000, false);
+        createPodWithPvc("replica", 1000, false);
         eventually(() -> assertThat(machine.kubectl("get events --field-selector reason=FailedMount"))
-                .contains("does not support spec.mountOptions"));
+                .contains("pod/successor", "pod/replica", "does not support spec.mountOptions"));
         machine.kubectl("patch pv " + volume + " -p '{\"spec\":{\"mountOptions\":null}}'");
         assertThat(ownershipSeenBy("successor")).isEqualTo("1000:660");
+        assertThat(ownershipSeenBy("replica")).isEqualTo("1000:660");
     }
 
     private static boolean connects(String pod, String hostAndPort) {

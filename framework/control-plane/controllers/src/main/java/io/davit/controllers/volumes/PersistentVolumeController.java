@@ -80,7 +80,7 @@ public final class PersistentVolumeController implements Controller {
                         : List.of(Key.of(claim), new Key(null, volume));
             });
             this.volumes = cluster.watch(PersistentVolume.class);
-            cluster.watchAll(PersistentVolume.class, volume -> unboundClaims());
+            cluster.watchAll(PersistentVolume.class, this::claimsAffectedBy);
             this.storageClasses = cluster.watchAll(StorageClass.class, any -> unboundClaims());
             this.pods = cluster.indexed(
                     Pod.class,
@@ -89,10 +89,20 @@ public final class PersistentVolumeController implements Controller {
             cluster.watchAll(Pod.class, pod -> pendingClaims(pod).toList());
         }
 
-        /** Returns the unbound PVCs, which a change to a PV or StorageClass may allow to bind. */
+        /** Returns the unbound PVCs, which a change to a StorageClass may allow to bind. */
         private List<Key> unboundClaims() {
             return claims.all().stream()
                     .filter(claim -> !isBound(claim))
+                    .map(Key::of)
+                    .toList();
+        }
+
+        /** A bound PVC is included, so that its PV gets the {@code claimRef} back if someone has replaced the PV. */
+        private List<Key> claimsAffectedBy(PersistentVolume volume) {
+            String name = volume.getMetadata().getName();
+            return claims.all().stream()
+                    .filter(claim ->
+                            !isBound(claim) || name.equals(claim.getSpec().getVolumeName()))
                     .map(Key::of)
                     .toList();
         }

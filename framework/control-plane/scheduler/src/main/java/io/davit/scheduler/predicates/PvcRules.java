@@ -31,6 +31,14 @@ public final class PvcRules {
                         || reference.getUid().equals(meta.getUid()));
     }
 
+    /** Returns whether the PV controller has bound the PV to this very PVC, which a node requires to mount it. */
+    public static boolean isBoundTo(PersistentVolume volume, PersistentVolumeClaim pvc) {
+        return isReservedFor(volume, pvc)
+                && pvc.getMetadata()
+                        .getUid()
+                        .equals(volume.getSpec().getClaimRef().getUid());
+    }
+
     /** Returns why the PVC that has the name of a pod's ephemeral volume is not that volume. */
     public static Optional<String> findOwnerProblem(PersistentVolumeClaim pvc, Pod pod) {
         ObjectMeta meta = pod.getMetadata();

@@ -171,9 +171,14 @@ public final class PodVolumes {
             return new MountSource(prepareHostPath(volume.getHostPath()), false);
         }
         if (PvcReference.hasPvc(volume)) {
-            return switch (pvcMounts.acquire(api, pod, PvcReference.of(pod, volume))) {
-                case PvcMounts.Granted granted -> setUpPersistentVolume(pod, volume, granted);
-                case PvcMounts.Denied denied -> throw new NodeException(denied.message());
+            PvcMounts.Outcome<MountSource> outcome = pvcMounts.mount(
+                    api,
+                    pod,
+                    PvcReference.of(pod, volume),
+                    (found, shared) -> setUpPersistentVolume(pod, volume, found, shared));
+            return switch (outcome) {
+                case PvcMounts.Mounted<MountSource> mounted -> mounted.result();
+                case PvcMounts.Denied<MountSource> denied -> throw new NodeException(denied.message());
             };
         }
         throw new NodeException(
@@ -181,14 +186,15 @@ public final class PodVolumes {
     }
 
     /** The volume of a pod that has started, such as before the agent did, is neither refused nor changed. */
-    private MountSource setUpPersistentVolume(Pod pod, Volume volume, PvcMounts.Granted granted) throws IOException {
+    private MountSource setUpPersistentVolume(Pod pod, Volume volume, PersistentVolume persistentVolume, boolean shared)
+            throws IOException {
         boolean starting = !PodContainers.hasStarted(pod);
         if (starting) {
-            requireSupported(granted.volume());
+            requireSupported(persistentVolume);
         }
         boolean readOnly = volume.getPersistentVolumeClaim() != null
                 && Boolean.TRUE.equals(volume.getPersistentVolumeClaim().getReadOnly());
-        PersistentVolumeSpec spec = granted.volume().getSpec();
+        PersistentVolumeSpec spec = persistentVolume.getSpec();
         if (spec.getHostPath() != null) {
             return new MountSource(prepareHostPath(spec.getHostPath()), readOnly);
         }
@@ -197,7 +203,7 @@ public final class PodVolumes {
         }
         Path path = prepareLocalPath(Path.of(spec.getLocal().getPath()));
         if (starting && !readOnly) {
-            applyFsGroup(pod, granted, path);
+            applyFsGroup(pod, persistentVolume, path, shared);
         }
         return new MountSource(path, readOnly);
     }
@@ -227,17 +233,17 @@ public final class PodVolumes {
     }
 
     /** As a kubelet does, leaves a volume alone while another pod uses it, because that pod would lose its access. */
-    private void applyFsGroup(Pod pod, PvcMounts.Granted granted, Path path) throws IOException {
+    private void applyFsGroup(Pod pod, PersistentVolume volume, Path path, boolean shared) throws IOException {
         Long group = fsGroup(pod);
         if (group == null) {
             return;
         }
         VolumeOwnership ownership = new VolumeOwnership(group.intValue());
-        if (!granted.shared()) {
+        if (!shared) {
             ownership.apply(path, pod.getSpec().getSecurityContext().getFsGroupChangePolicy());
         } else if (!ownership.owns(path)) {
             String message = "fsGroup %d is not applied to persistentvolume \"%s\", because another pod uses it."
-                    .formatted(group, granted.volume().getMetadata().getName());
+                    .formatted(group, volume.getMetadata().getName());
             events.from("kubelet").warning(pod, "AlreadyMountedVolume", message);
         }
     }

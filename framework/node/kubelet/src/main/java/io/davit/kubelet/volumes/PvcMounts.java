@@ -17,12 +17,13 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
 /**
@@ -39,16 +40,26 @@ public final class PvcMounts {
     private final Cache<Pod> pods;
     private final Cache<Node> nodes;
 
-    /** The names of the PVCs that were granted, by pod UID. After a restart, the pods' statuses tell instead. */
-    private final Map<String, Set<String>> grantedByPodUid = new HashMap<>();
+    /** By namespace and name of the PVC. After a restart, the pods' statuses tell who uses a PVC instead. */
+    private final Map<String, Mounts> mountsByPvc = new ConcurrentHashMap<>();
 
-    /** Whether a pod may mount a PVC. */
-    public sealed interface Decision {}
+    /** The pods that have mounted a PVC, and the lock that is held while a pod mounts it. */
+    private record Mounts(Lock lock, Set<String> podUids) {}
 
-    /** @param shared whether another pod on the node has mounted the volume */
-    public record Granted(PersistentVolume volume, boolean shared) implements Decision {}
+    /** Prepares a PV for a pod. */
+    @FunctionalInterface
+    public interface Mounter<T, E extends Exception> {
 
-    public record Denied(String message) implements Decision {}
+        /** @param shared whether another pod on the node has mounted the volume */
+        T mount(PersistentVolume volume, boolean shared) throws E;
+    }
+
+    /** The outcome of an attempt to mount a PVC. */
+    public sealed interface Outcome<T> {}
+
+    public record Mounted<T>(T result) implements Outcome<T> {}
+
+    public record Denied<T>(String message) implements Outcome<T> {}
 
     /** Must be called during controller startup. */
     public PvcMounts(Cluster cluster) {
@@ -62,13 +73,13 @@ public final class PvcMounts {
         pods.onChange(change -> {
             Pod before = change.before();
             if (before != null && (change.after() == null || !uid(before).equals(uid(change.object())))) {
-                release(before);
+                PvcReference.of(before).forEach(reference -> release(before, reference));
             }
         });
     }
 
-    /** Acquires the PVCs that the pod's containers mount, and returns a message for each that is denied. */
-    public List<String> acquireAll(ClusterClient api, Pod pod) {
+    /** Mounts the PVCs of a simulated pod's containers, and returns a message for each that is denied. */
+    public List<String> mountAll(ClusterClient api, Pod pod) {
         Set<String> mounted = PodContainers.initAndAppContainers(pod)
                 .flatMap(container -> container.getVolumeMounts().stream())
                 .map(VolumeMount::getName)
@@ -77,7 +88,8 @@ public final class PvcMounts {
         for (Volume volume : pod.getSpec().getVolumes()) {
             if (PvcReference.hasPvc(volume)
                     && mounted.contains(volume.getName())
-                    && acquire(api, pod, PvcReference.of(pod, volume)) instanceof Denied(String message)) {
+                    && mount(api, pod, PvcReference.of(pod, volume), (found, shared) -> found)
+                            instanceof Denied<?>(String message)) {
                 failures.add("MountVolume.SetUp failed for volume \"%s\" : %s".formatted(volume.getName(), message));
             }
         }
@@ -85,38 +97,64 @@ public final class PvcMounts {
     }
 
     /**
-     * Decides whether the pod may mount the PVC. If so, the pod uses the PVC until it has terminated.
+     * Calls the mounter if the pod may mount the PVC, for one pod of that PVC at a time. Unless the mounter fails, the
+     * pod then uses the PVC until it has terminated.
      *
      * @param api the client of the pod's node
      */
-    public Decision acquire(ClusterClient api, Pod pod, PvcReference reference) {
+    public <T, E extends Exception> Outcome<T> mount(
+            ClusterClient api, Pod pod, PvcReference reference, Mounter<T, E> mounter) throws E {
         PersistentVolumeClaim pvc = api.get(
                         PersistentVolumeClaim.class, pod.getMetadata().getNamespace(), reference.name())
                 .orElse(null);
         if (pvc == null) {
-            return new Denied("persistentvolumeclaim \"%s\" not found".formatted(reference.name()));
+            return new Denied<>("persistentvolumeclaim \"%s\" not found".formatted(reference.name()));
         }
         Optional<String> problem = findPvcProblem(pod, reference, pvc);
         if (problem.isPresent()) {
-            return new Denied(problem.get());
+            return new Denied<>(problem.get());
         }
         PersistentVolume volume = findBoundVolume(api, pvc).orElse(null);
         if (volume == null) {
-            return new Denied(
+            return new Denied<>(
                     "persistentvolume \"%s\" is missing, or its claimRef does not refer to persistentvolumeclaim \"%s\""
                             .formatted(pvc.getSpec().getVolumeName(), reference.name()));
         }
-        return findAffinityProblem(pod, volume)
-                .<Decision>map(Denied::new)
-                .orElseGet(() -> grantUnlessInUse(pod, reference, volume, PvcRules.isExclusive(pvc)));
+        Optional<String> inaccessible = findAffinityProblem(pod, volume);
+        if (inaccessible.isPresent()) {
+            return new Denied<>(inaccessible.get());
+        }
+        Mounts mounts = mountsByPvc.computeIfAbsent(
+                indexKey(pod, reference), any -> new Mounts(new ReentrantLock(), ConcurrentHashMap.newKeySet()));
+        mounts.lock().lock();
+        try {
+            List<Pod> users = findOtherUsers(pod, reference, mounts);
+            if (PvcRules.isExclusive(pvc) && !users.isEmpty() && !PodContainers.hasStarted(pod)) {
+                return new Denied<>(
+                        "volume uses the ReadWriteOncePod access mode and is already in use by another pod");
+            }
+            String node = pod.getSpec().getNodeName();
+            T result = mounter.mount(
+                    volume,
+                    users.stream().anyMatch(other -> node.equals(other.getSpec().getNodeName())));
+            mounts.podUids().add(uid(pod));
+            return new Mounted<>(result);
+        } finally {
+            mounts.lock().unlock();
+            if (pods.get(Key.of(pod))
+                    .filter(cached -> uid(cached).equals(uid(pod)))
+                    .isEmpty()) {
+                release(pod, reference); // it was deleted in the meantime
+            }
+        }
     }
 
-    /** Returns the PV that the PVC names, if its {@code claimRef} refers to that PVC. */
+    /** Returns the PV that the PVC names, if its {@code claimRef} has the UID of that PVC. */
     public static Optional<PersistentVolume> findBoundVolume(ClusterClient api, PersistentVolumeClaim pvc) {
         try {
             return Optional.ofNullable(pvc.getSpec().getVolumeName())
                     .flatMap(name -> api.get(PersistentVolume.class, null, name))
-                    .filter(volume -> PvcRules.isReservedFor(volume, pvc));
+                    .filter(volume -> PvcRules.isBoundTo(volume, pvc));
         } catch (KubernetesClientException e) {
             // A node may read only the PVs whose claimRef refers to a PVC of its pods.
             if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
@@ -153,33 +191,19 @@ public final class PvcMounts {
                         .formatted(node, volume.getMetadata().getName()));
     }
 
-    private synchronized Decision grantUnlessInUse(
-            Pod pod, PvcReference reference, PersistentVolume volume, boolean exclusive) {
-        List<Pod> candidates = pods.find(PVC_INDEX, indexKey(pod, reference));
-        List<Pod> users = candidates.stream()
-                .filter(other -> !uid(other).equals(uid(pod)) && uses(other, reference))
+    private List<Pod> findOtherUsers(Pod pod, PvcReference reference, Mounts mounts) {
+        return pods.find(PVC_INDEX, indexKey(pod, reference)).stream()
+                .filter(other -> !uid(other).equals(uid(pod)) && !IpAddresses.isTerminal(other))
+                .filter(other ->
+                        PodContainers.hasStarted(other) || mounts.podUids().contains(uid(other)))
                 .toList();
-        if (exclusive && !users.isEmpty() && !PodContainers.hasStarted(pod)) {
-            return new Denied("volume uses the ReadWriteOncePod access mode and is already in use by another pod");
-        }
-        // The entry of a pod that has already been deleted would never be released.
-        if (candidates.stream().anyMatch(each -> uid(each).equals(uid(pod)))) {
-            grantedByPodUid.computeIfAbsent(uid(pod), any -> new HashSet<>()).add(reference.name());
-        }
-        String node = pod.getSpec().getNodeName();
-        return new Granted(
-                volume,
-                users.stream().anyMatch(other -> node.equals(other.getSpec().getNodeName())));
     }
 
-    private boolean uses(Pod pod, PvcReference reference) {
-        return !IpAddresses.isTerminal(pod)
-                && (PodContainers.hasStarted(pod)
-                        || grantedByPodUid.getOrDefault(uid(pod), Set.of()).contains(reference.name()));
-    }
-
-    private synchronized void release(Pod pod) {
-        grantedByPodUid.remove(uid(pod));
+    private void release(Pod deleted, PvcReference reference) {
+        mountsByPvc.computeIfPresent(indexKey(deleted, reference), (key, mounts) -> {
+            mounts.podUids().remove(uid(deleted));
+            return pods.find(PVC_INDEX, key).isEmpty() ? null : mounts;
+        });
     }
 
     private static String indexKey(Pod pod, PvcReference reference) {

@@ -121,6 +121,21 @@ class PersistentVolumesTest {
         assertThat(run("exec copy -- ls /v")).contains("orders");
     }
 
+    @ParameterizedTest
+    @CsvSource({"without-uid, /spec/claimRef/uid", "without-claim, /spec/claimRef"})
+    void boundVolumeGetsItsClaimRefBack(String name, String removed) {
+        createPvc(name, "ReadWriteOnce", "storageClassName: kept");
+        awaitPhase("pvc/" + name, "Bound");
+        String volume = run("get pvc " + name + " -o jsonpath={.spec.volumeName}");
+
+        run("patch pv " + volume + " --type=json -p [{\"op\":\"remove\",\"path\":\"" + removed + "\"}]");
+        createPod(name, "node1", pvc(name));
+
+        awaitPhase("pod/" + name, "Running");
+        assertThat(run("get pv " + volume + " -o jsonpath={.spec.claimRef.uid}"))
+                .isEqualTo(run("get pvc " + name + " -o jsonpath={.metadata.uid}"));
+    }
+
     @Test
     void readWriteOncePodAdmitsOnePodAtATime() {
         createPvc("exclusive", "ReadWriteOncePod", "storageClassName: kept");
