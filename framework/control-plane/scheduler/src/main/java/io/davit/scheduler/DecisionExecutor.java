@@ -49,7 +49,7 @@ record DecisionExecutor(
 
     private Result onNodeSelected(Pod pod, Profile profile, String nodeName) {
         VolumePlan plan = schedulingLoop.planVolumeBindings(pod, nodeName);
-        if (!plan.isFullyBound()) {
+        if (!plan.isFullyBound() || schedulingLoop.hasPendingPvc(pod)) {
             queue.markWaitingForClaims(pod);
             volumeBinder.requestBinding(plan, nodeName);
             nominate(pod, nodeName);

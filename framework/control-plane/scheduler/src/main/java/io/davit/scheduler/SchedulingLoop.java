@@ -1,6 +1,7 @@
 package io.davit.scheduler;
 
 import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
 import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.controller.Cluster;
 import io.davit.scheduler.cluster.ClusterSnapshot;
@@ -8,6 +9,7 @@ import io.davit.scheduler.cluster.Listers;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.ObjectLister;
 import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.cluster.PvcReference;
 import io.davit.scheduler.cluster.SchedulerCache;
 import io.davit.scheduler.decision.Decision;
 import io.davit.scheduler.decision.SchedulerRandom;
@@ -120,6 +122,15 @@ final class SchedulingLoop {
         } finally {
             cycleLock.unlock();
         }
+    }
+
+    /** Returns whether a node would not mount one of the pod's PVCs yet. The phase is the last step of a binding. */
+    boolean hasPendingPvc(Pod pod) {
+        String namespace = pod.getMetadata().getNamespace();
+        return PvcReference.of(pod).stream()
+                .flatMap(reference -> listers.pvcs().get(new Key(namespace, reference.name())).stream())
+                .anyMatch(pvc -> pvc.getStatus() != null
+                        && "Pending".equals(pvc.getStatus().getPhase()));
     }
 
     private Optional<NodeInfo> findNode(String name) {

@@ -137,6 +137,25 @@ class PersistentVolumesTest {
     }
 
     @Test
+    void podWaitsForThePhaseOfItsPvcWithoutAWarning() {
+        String volume = """
+                {apiVersion: v1, kind: PersistentVolume, metadata: {name: late},
+                 spec: {accessModes: [ReadWriteOnce], capacity: {storage: %s}, hostPath: {path: /late}}}""";
+        apply(volume.formatted("1Ki"));
+        awaitPhase("pv/late", "Available");
+        createPvc("late", "ReadWriteOnce", "storageClassName: '', volumeName: late");
+        run("annotate pvc late pv.kubernetes.io/bind-completed=yes");
+        createPod("patient", "", pvc("late"));
+        run("wait --timeout=60s --for=jsonpath={.status.nominatedNodeName} pod/patient");
+        assertThat(run("get pod patient -o jsonpath={.spec.nodeName}")).isEmpty();
+
+        apply(volume.formatted("1Mi"));
+        awaitPhase("pod/patient", "Running");
+        assertThat(run("get events -o name --field-selector type=Warning,involvedObject.name=patient"))
+                .isEmpty();
+    }
+
+    @Test
     void readWriteOncePodAdmitsOnePodAtATime() {
         createPvc("exclusive", "ReadWriteOncePod", "storageClassName: kept");
         createPod("holder", "node1", pvc("exclusive"));

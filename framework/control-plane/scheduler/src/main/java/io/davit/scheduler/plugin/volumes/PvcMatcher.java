@@ -18,11 +18,9 @@ final class PvcMatcher {
 
     private PvcMatcher() {}
 
-    /** The phase changes last, and a node mounts no PVC that is still pending. */
     static boolean isBound(PersistentVolumeClaim pvc) {
         return !nullToEmpty(pvc.getSpec().getVolumeName()).isEmpty()
-                && annotation(pvc, BIND_COMPLETED_ANNOTATION) != null
-                && (pvc.getStatus() == null || !"Pending".equals(pvc.getStatus().getPhase()));
+                && annotation(pvc, BIND_COMPLETED_ANNOTATION) != null;
     }
 
     static @Nullable String annotation(PersistentVolumeClaim pvc, String name) {
