@@ -32,6 +32,7 @@ import io.davit.app.state.StateCommand;
 import io.davit.app.store.StoreCommand;
 import io.davit.app.up.TrainCommand;
 import io.davit.app.up.UpCommand;
+import io.davit.model.internal.CarrierWatchdog;
 import io.davit.model.proxy.DefaultTrustStore;
 import io.davit.model.x509.EmptyNameProvider;
 import java.io.PrintWriter;
@@ -101,6 +102,7 @@ public final class Davit implements Runnable {
 
     public static void main(String... arguments) {
         ensureMinCarrierThreads();
+        CarrierWatchdog.start();
         NativeLibraryDirectory.configure();
         EmptyNameProvider.register();
         try {
