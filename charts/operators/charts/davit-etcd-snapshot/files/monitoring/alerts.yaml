@@ -83,13 +83,14 @@
     summary: The operator ${installation} has no active replica.
     description: Its resources are not reconciled, or Prometheus does not scrape it. Its other alerts cannot fire.
     runbook_url: ${guide}/operator-monitoring.md#there-is-no-leader
+# Each replica counts, because one that holds the Lease or shards keeps the others from doing its work.
 - alert: OperatorNotWatching
-  expr: max by (cluster, controller) (davit_operator_watching and on (job, instance) ${replicas}) == 0
+  expr: max by (cluster, controller, instance) (davit_operator_watching and on (job, instance) ${replicas}) == 0
   for: 5m
   labels: {severity: critical}
   annotations:
     summary: The controller {{ $labels.controller }} cannot watch its objects.
-    description: Usually a CRD or a permission is missing. The log of ${installation} has the cause.
+    description: Usually a CRD or a permission is missing. The log of the replica {{ $labels.instance }} has the cause.
     runbook_url: ${guide}/operator-monitoring.md#an-operator-cannot-start
 # The series appears with the first failure, which increase() does not count.
 - alert: OperatorWebhookFailing

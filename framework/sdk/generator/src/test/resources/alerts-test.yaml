@@ -162,23 +162,24 @@ tests:
   alert_rule_test:
   - {alertname: OperatorHasNoLeader, eval_time: 6m, exp_alerts: *no-leader}
 
-- name: one of two operators starts late, and a new replica is still starting
+- name: a new replica starts one operator soon and the other one late
   interval: 1m
   input_series:
   - {series: 'davit_operator_info{instance="a", installation="east/shop"}', values: 1x20}
   - {series: 'davit_operator_info{instance="b", installation="east/shop"}', values: 1x20}
   - {series: 'davit_operator_watching{instance="a", controller="pages"}', values: 1x20}
-  - {series: 'davit_operator_watching{instance="b", controller="pages"}', values: 0x20}
-  - {series: 'davit_operator_watching{instance="a", controller="extras"}', values: 0x9 1x10}
+  - {series: 'davit_operator_watching{instance="b", controller="pages"}', values: 0x2 1x17}
+  - {series: 'davit_operator_watching{instance="a", controller="extras"}', values: 1x20}
+  - {series: 'davit_operator_watching{instance="b", controller="extras"}', values: 0x9 1x10}
   alert_rule_test:
   - {alertname: OperatorNotWatching, eval_time: 4m}
   - alertname: OperatorNotWatching
     eval_time: 6m
     exp_alerts:
-    - exp_labels: {severity: critical, namespace: east, installation: east/shop, controller: extras}
+    - exp_labels: {severity: critical, namespace: east, installation: east/shop, controller: extras, instance: b}
       exp_annotations:
         summary: The controller extras cannot watch its objects.
-        description: Usually a CRD or a permission is missing. The log of east/shop has the cause.
+        description: Usually a CRD or a permission is missing. The log of the replica b has the cause.
         runbook_url: https://example.com/guide/operator-monitoring.md#an-operator-cannot-start
   - {alertname: OperatorNotWatching, eval_time: 11m}
 
