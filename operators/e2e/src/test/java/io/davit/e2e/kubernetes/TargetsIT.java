@@ -154,7 +154,7 @@ class TargetsIT {
                     user().kubectl("delete app waits retained --wait=false");
                     user().apply("default", "unaffected", "eu", IMAGE);
                     user().awaitReady("unaffected");
-                    user().awaitCondition("waits", "the target us", "davit.io/deletion-policy=Retain");
+                    user().awaitCondition("waits", "the target us", "davit.io/abandon-target=");
                     awaitMetric("davit_operator_target_available", "us", 0);
                     node.run("curl -fs http://127.0.0.1:18080/actuator/health");
                     user().kubectl("annotate app retained davit.io/deletion-policy=Retain");

@@ -159,8 +159,11 @@ public record OperatorPlan(
      * the resource's API group may define.
      */
     public boolean toleratesMissingKind(Class<?> kind) {
-        String group = Objects.requireNonNullElse(HasMetadata.getGroup(kind), "");
-        return group.contains(".") && !group.equals(HasMetadata.getGroup(resource));
+        return mayBeDefinedByCrd(kind) && !HasMetadata.getGroup(kind).equals(HasMetadata.getGroup(resource));
+    }
+
+    public static boolean mayBeDefinedByCrd(Class<?> kind) {
+        return Objects.requireNonNullElse(HasMetadata.getGroup(kind), "").contains(".");
     }
 
     /** Returns whether the operator adds its own conditions and {@code observedGeneration} to the status. */

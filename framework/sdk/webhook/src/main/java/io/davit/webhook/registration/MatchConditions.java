@@ -41,9 +41,13 @@ final class MatchConditions {
      * reviewed, because they may tell a cleanup what to delete.
      */
     private static final String RELEASES = ("has(oldObject.metadata.deletionTimestamp)"
-                    + " && (k in ['%s', 'kubectl.kubernetes.io/last-applied-configuration']"
+                    + " && (k in ['%s', '%4$s', 'kubectl.kubernetes.io/last-applied-configuration']"
                     + " || (k == '%s' && k in %3$s && %3$s[k] == 'Retain'))")
-            .formatted(Annotations.PAUSED, DeletionPolicy.DELETION_POLICY_ANNOTATION, mapOf("object", "annotations"));
+            .formatted(
+                    Annotations.PAUSED,
+                    DeletionPolicy.DELETION_POLICY_ANNOTATION,
+                    mapOf("object", "annotations"),
+                    DeletionPolicy.ABANDON_TARGET_ANNOTATION);
 
     /**
      * Matches a creation, and an update of more than the status, the finalizers, the owner references, the annotations

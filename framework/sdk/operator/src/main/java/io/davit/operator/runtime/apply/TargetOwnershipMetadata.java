@@ -3,6 +3,7 @@ package io.davit.operator.runtime.apply;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -105,7 +106,7 @@ public final class TargetOwnershipMetadata extends OwnershipMetadata {
                     && findControllerReference(object).isEmpty();
         }
         return isTrusted(object, primary)
-                || (settings.keep()
+                || ((settings.keep() || mayBeShared(object))
                         && isRetained(object, null)
                         && target.installation().equals(annotationValue(object, installationAnnotationKey())));
     }
@@ -134,7 +135,14 @@ public final class TargetOwnershipMetadata extends OwnershipMetadata {
 
     @Override
     public boolean isRetained(HasMetadata object, @Nullable ComponentSettings settings) {
-        return "true".equals(annotationValue(object, keepAnnotationKey())) || (settings != null && settings.keep());
+        return "true".equals(annotationValue(object, keepAnnotationKey()))
+                || (settings != null && settings.keep())
+                || mayBeShared(object);
+    }
+
+    /** Any namespace in a target may be the one that holds the objects of all resources in some namespace. */
+    private boolean mayBeShared(HasMetadata object) {
+        return object instanceof Namespace && resourceKind().namespaced();
     }
 
     @Override

@@ -70,7 +70,7 @@ record ObjectSteps(
     StepOutcome selectTarget(
             Arguments arguments, StepScope scope, HasMetadata owner, Consumer<Map<String, String>> annotate)
             throws Exception {
-        return new TargetSelection(placements, pruners())
+        return new TargetSelection(placements)
                 .select(arguments.step(), runReadOnly(arguments, scope, owner), owner, annotate);
     }
 

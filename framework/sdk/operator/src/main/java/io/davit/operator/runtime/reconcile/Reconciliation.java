@@ -13,6 +13,7 @@ import io.davit.operator.runtime.reconcile.disruption.Deadlocks;
 import io.davit.operator.runtime.reconcile.disruption.Procedures;
 import io.davit.operator.runtime.reconcile.observation.Observations;
 import io.davit.operator.runtime.reconcile.observation.Observer;
+import io.davit.operator.runtime.reconcile.placement.Moves;
 import io.davit.operator.runtime.reconcile.reuse.Reuse;
 import io.davit.operator.runtime.reconcile.rollout.RolloutPass;
 import io.davit.operator.runtime.reconcile.rollout.Rollouts;
@@ -146,6 +147,12 @@ record Reconciliation(
             // A failed observation precedes the members that wait for it.
             report = Report.of(List.of(methodProblems, observations.report(), report));
             checkReadiness(scope);
+            if (plan.hasTargets()) {
+                Moves moves = new Moves(objects.placements());
+                attempt(
+                        "deletion",
+                        () -> moves.finish(resource.get(), scope, !report.hasProblems(), this::recordPlacement));
+            }
             return explainAndWriteStatus(scope);
         }
 

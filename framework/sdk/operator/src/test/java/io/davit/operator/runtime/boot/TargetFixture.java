@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -190,6 +192,19 @@ abstract class TargetFixture {
                 .map(each -> String.join(" ", each.getStatus(), each.getReason(), each.getMessage()))
                 .findFirst()
                 .orElse("");
+    }
+
+    String confirmMove(String name, String explanation) {
+        return followMessage(name, "davit.io/move-to", explanation);
+    }
+
+    /** Runs the command in the message of Ready, and returns the annotation's value. */
+    String followMessage(String name, String annotation, String explanation) {
+        Matcher command = Pattern.compile(annotation + "=([-\\w/,]+)")
+                .matcher(awaitCondition(name, annotation + "=", explanation));
+        assertThat(command.find()).isTrue();
+        annotate(name, annotation, command.group(1));
+        return command.group(1);
     }
 
     void awaitDeleted(String name) {

@@ -35,7 +35,7 @@ class TargetOutageTest extends TargetFixture {
 
         site("a").delete();
         site("b").delete();
-        awaitCondition("a", "the target eu is unavailable", "davit.io/deletion-policy=Retain");
+        awaitCondition("a", "the target eu is unavailable", "davit.io/abandon-target=");
         annotate("b", "davit.io/deletion-policy", "Retain");
         awaitDeleted("b");
 
@@ -57,7 +57,7 @@ class TargetOutageTest extends TargetFixture {
 
         awaitCondition("a", "TargetChanged", "the objects are in the target eu");
         site("a").delete();
-        awaitCondition("a", "the target eu is unavailable", "davit.io/deletion-policy=Retain");
+        awaitCondition("a", "the target eu is unavailable", "davit.io/abandon-target=");
         eu.setMode(TestTarget.Mode.WORKING);
         awaitDeleted("a");
         assertThat(textOf(eu, "a")).isNull();

@@ -19,8 +19,6 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Arrays;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Nothing in a target is changed without proof that it belongs to the resource, in a namespace that the operator may use. */
@@ -223,20 +221,13 @@ class TargetOwnershipTest extends TargetFixture {
         eu.replaceCluster();
         awaitCondition("a", "TargetChanged", "another cluster");
         site("b").delete();
-        awaitCondition("b", "TargetChanged", "davit.io/deletion-policy=Retain");
+        awaitCondition("b", "TargetChanged", "davit.io/abandon-target=");
         assertThat(eu.client().secrets().inNamespace("tenant-default").list().getItems())
                 .isEmpty();
 
         confirmMove("a", "abandon the objects");
         awaitReady("a");
         assertThat(textOf(eu, "a")).isEqualTo("first");
-    }
-
-    private void confirmMove(String name, String explanation) {
-        Matcher command = Pattern.compile("davit.io/move-to=([-\\w/]+)")
-                .matcher(awaitCondition(name, "TargetChanged", explanation));
-        assertThat(command.find()).isTrue();
-        annotate(name, "davit.io/move-to", command.group(1));
     }
 
     @Operator

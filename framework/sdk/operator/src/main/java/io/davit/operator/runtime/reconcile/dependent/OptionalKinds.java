@@ -3,6 +3,7 @@ package io.davit.operator.runtime.reconcile.dependent;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.Location;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.InformerFactory;
 import io.fabric8.kubernetes.api.model.APIResourceList;
@@ -53,6 +54,7 @@ public final class OptionalKinds implements AutoCloseable {
 
     public OptionalKinds(
             OperatorPlan plan,
+            Location location,
             ApiClient api,
             InformerFactory informerFactory,
             Stream<InformerCache<?>> informerCaches) {
@@ -62,7 +64,10 @@ public final class OptionalKinds implements AutoCloseable {
         Set<Resource> optional = Stream.concat(
                         plan.steps().stream().flatMap(step -> step.kinds().stream()),
                         Stream.concat(plan.retired().stream(), plan.retiredInTargets().stream()))
-                .filter(plan::toleratesMissingKind)
+                .filter(
+                        location instanceof Location.InTarget
+                                ? OperatorPlan::mayBeDefinedByCrd
+                                : plan::toleratesMissingKind)
                 .map(type -> Resource.of(Kind.of(type)))
                 .collect(Collectors.toSet());
         this.cachesByResource = informerCaches

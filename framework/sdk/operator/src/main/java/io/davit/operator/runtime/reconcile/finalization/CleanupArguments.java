@@ -91,7 +91,7 @@ public record CleanupArguments(
 
         private StepOutcome find(Step step) {
             return switch (step.role()) {
-                case DESIRED -> found(withSavedCopies(step, placements.liveObjects(scope.resource(), step)));
+                case DESIRED -> found(withSavedCopies(step, liveObjects(step)));
                 case RELATED -> findRelated(step);
                 case DERIVED -> derive(step);
                 case EXTERNAL -> isCalled(step) ? repeatCall(step) : found(lastResult(step));
@@ -100,6 +100,20 @@ public record CleanupArguments(
                             .toList());
                 default -> found(List.of());
             };
+        }
+
+        private List<?> liveObjects(Step step) {
+            return clusterOf(step)
+                    .<List<?>>map(cluster -> cluster.desired().liveObjects(scope.resource(), step))
+                    .orElse(List.of());
+        }
+
+        /** The stored copies stand in for the objects in a target that is unavailable. */
+        private Optional<ClusterObjects> clusterOf(Step step) {
+            return step.isInTarget()
+                            && !state.copies().withSavedCopies(step, List.of()).isEmpty()
+                    ? placements.findAvailableClusterOf(step, scope.resource())
+                    : placements.clusterForCleanup(step, scope.resource());
         }
 
         private static StepOutcome found(List<?> items) {
@@ -136,7 +150,7 @@ public record CleanupArguments(
 
         private StepOutcome findRelated(Step step) {
             List<?> live = List.of();
-            Optional<ClusterObjects> cluster = placements.clusterOf(step, scope.resource());
+            Optional<ClusterObjects> cluster = clusterOf(step);
             try {
                 if (cluster.isPresent() && resolver.resolve(step, scope) instanceof Arguments arguments) {
                     live = switch (cluster.get()

@@ -39,7 +39,8 @@ public record ClusterObjects(ApiClient api, RelatedObjects related, DesiredObjec
             Applier applier = new Applier(api.withCacheFieldManager(plan.name()), metadata, ownership, deletions);
             DependentCaches dependents = new DependentCaches(plan, metadata, informers, namespaces);
             RelatedObjects related = new RelatedObjects(plan, metadata.location(), informers, namespaces, deletions);
-            OptionalKinds optionalKinds = new OptionalKinds(plan, api, informers, cachesOf(dependents, related));
+            OptionalKinds optionalKinds =
+                    new OptionalKinds(plan, metadata.location(), api, informers, cachesOf(dependents, related));
             return new ClusterObjects(
                     api,
                     related,

@@ -1,9 +1,7 @@
 package io.davit.operator.runtime.reconcile.placement;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
-import java.util.UUID;
 
 /**
  * Where the objects of a {@code @TargetCluster} method are. It is stored as JSON on the resource, so components may be
@@ -26,12 +24,6 @@ public record Placement(String target, String cluster, String installation, Stri
         return cluster.equals(other.cluster)
                 && installation.equals(other.installation)
                 && namespacePrefix.equals(other.namespacePrefix);
-    }
-
-    /** Returns the value with which a user confirms a move to this place, and to no other. */
-    String confirmation() {
-        byte[] place = String.join(" ", cluster, installation, namespacePrefix).getBytes(StandardCharsets.UTF_8);
-        return target + "/" + UUID.nameUUIDFromBytes(place).toString().substring(0, 8);
     }
 
     /** Explains why the objects that are here are not in the other place. */

@@ -22,7 +22,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.util.ConcurrentLruCache;
 
-/** The annotation {@code <operator>/target-placements}: the placement of each {@code @TargetCluster} method by its name. */
+/**
+ * The annotation {@code <operator>/target-placements}: the placement of each {@code @TargetCluster} method by its name,
+ * and those that a move has yet to leave. Each entry also has the resource's number of moves, if there were any.
+ */
 public final class PlacementAnnotation {
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -31,15 +34,18 @@ public final class PlacementAnnotation {
     /** All resources in one target have the same value. */
     private static final int CACHED_VALUES = 128;
 
+    private static final String MOVES_FIELD = "moves";
+
     /** The annotations that a resource had when they were last valid. */
-    private record Recorded(String uid, Map<String, Placement> placements, String ownerId) {}
+    private record Recorded(String uid, String value, String ownerId) {}
+
+    private record Content(Map<String, Placement> placements, int moves) {}
 
     private final Map<Key, Recorded> recordedByResource = new ConcurrentHashMap<>();
     private final String operatorName;
     private final String key;
     private final ApiClient api;
-    private final ConcurrentLruCache<String, Map<String, Placement>> parsed =
-            new ConcurrentLruCache<>(CACHED_VALUES, this::parse);
+    private final ConcurrentLruCache<String, Content> parsed = new ConcurrentLruCache<>(CACHED_VALUES, this::parse);
 
     public PlacementAnnotation(String operatorName, ApiClient api) {
         this.operatorName = operatorName;
@@ -49,17 +55,30 @@ public final class PlacementAnnotation {
 
     /** @throws Stalled if the value is invalid, because the objects could be anywhere */
     Map<String, Placement> read(HasMetadata resource) {
-        String value = Annotations.get(resource, key).orElse(null);
-        return value == null || TargetOwnershipMetadata.isCopy(operatorName, resource) ? Map.of() : parsed.get(value);
+        return contentOf(resource).placements();
     }
 
-    private Map<String, Placement> parse(String value) {
+    /** Returns a number that grows whenever a confirmation has been used. */
+    int moves(HasMetadata resource) {
+        return contentOf(resource).moves();
+    }
+
+    private Content contentOf(HasMetadata resource) {
+        String value = Annotations.get(resource, key).orElse(null);
+        return value == null || TargetOwnershipMetadata.isCopy(operatorName, resource)
+                ? new Content(Map.of(), 0)
+                : parsed.get(value);
+    }
+
+    private Content parse(String value) {
         try {
             Map<String, Placement> placements = READER.readValue(value);
             if (placements == null || placements.containsValue(null)) {
                 throw invalid();
             }
-            return Collections.unmodifiableMap(placements);
+            return new Content(
+                    Collections.unmodifiableMap(placements),
+                    MAPPER.readTree(value).findPath(MOVES_FIELD).asInt());
         } catch (JsonProcessingException e) {
             throw invalid();
         }
@@ -70,16 +89,16 @@ public final class PlacementAnnotation {
     }
 
     /** Returns the annotations that record the placements and the resource's owner ID. */
-    Map<String, String> format(HasMetadata resource, Map<String, Placement> placements) {
-        return format(placements, TargetOwnershipMetadata.ownerIdOf(operatorName, resource));
+    Map<String, String> format(HasMetadata resource, Map<String, Placement> placements, int moves) {
+        ObjectNode json = MAPPER.valueToTree(placements);
+        if (moves > 0) {
+            json.forEach(entry -> ((ObjectNode) entry).put(MOVES_FIELD, moves));
+        }
+        return format(json.toString(), TargetOwnershipMetadata.ownerIdOf(operatorName, resource));
     }
 
-    private Map<String, String> format(Map<String, Placement> placements, String ownerId) {
-        return new TreeMap<>(Map.of(
-                key,
-                MAPPER.valueToTree(placements).toString(),
-                operatorName + TargetOwnershipMetadata.OWNER_ID_SUFFIX,
-                ownerId));
+    private Map<String, String> format(String value, String ownerId) {
+        return new TreeMap<>(Map.of(key, value, operatorName + TargetOwnershipMetadata.OWNER_ID_SUFFIX, ownerId));
     }
 
     /**
@@ -92,17 +111,17 @@ public final class PlacementAnnotation {
             remember(current);
         } else if (recordedByResource.get(Key.of(current)) instanceof Recorded last
                 && last.uid().equals(current.getMetadata().getUid())) {
-            write(resource, format(last.placements(), last.ownerId()));
+            write(resource, format(last.value(), last.ownerId()));
         }
     }
 
     private void remember(HasMetadata resource) {
         try {
-            Map<String, Placement> placements = read(resource);
-            if (!placements.isEmpty()) {
+            if (!read(resource).isEmpty()) {
+                String value = Annotations.get(resource, key).orElseThrow();
                 String ownerId = TargetOwnershipMetadata.ownerIdOf(operatorName, resource);
                 recordedByResource.put(
-                        Key.of(resource), new Recorded(resource.getMetadata().getUid(), placements, ownerId));
+                        Key.of(resource), new Recorded(resource.getMetadata().getUid(), value, ownerId));
             }
         } catch (Stalled invalid) {
             // The reconciliation reports it, and its removal brings the last valid value back.

@@ -7,11 +7,14 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.Location;
+import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +44,49 @@ public record Placements(
         } catch (Waiting | Stalled e) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Like {@link #clusterOf}, but also empty if the user has given up the target.
+     *
+     * @throws Waiting with the command for that, while the objects are unknown
+     */
+    public Optional<ClusterObjects> clusterForCleanup(Step step, HasMetadata resource) {
+        return step.isInTarget()
+                ? Optional.ofNullable(of(resource).get(step.targetMethod()))
+                        .flatMap(placement -> sessionUnlessAbandoned(placement, resource))
+                        .map(TargetSession::objects)
+                : Optional.of(home);
+    }
+
+    /** @throws Waiting with the command that abandons the objects, while they are unknown */
+    Optional<TargetSession> sessionUnlessAbandoned(Placement placement, HasMetadata resource) {
+        if (confirmationsOf(resource).abandons(placement)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(sessionAt(placement, resource));
+        } catch (Waiting | Stalled e) {
+            throw offerToAbandon(placement, resource, e);
+        }
+    }
+
+    /** @throws Waiting with the command that abandons the objects, if they cannot be listed */
+    List<HasMetadata> fetchDependents(TargetSession session, HasMetadata resource) {
+        try {
+            return session.fetchDependents(resource);
+        } catch (KubernetesClientException e) {
+            throw offerToAbandon(session.placement(), resource, e);
+        }
+    }
+
+    private Waiting offerToAbandon(Placement placement, HasMetadata resource, RuntimeException thrown) {
+        Problem cause = Failure.of(resource, placement.target(), thrown).problem();
+        return new Waiting(cause.reason(), confirmationsOf(resource).offerToAbandon(placement, cause.message()));
+    }
+
+    Confirmations confirmationsOf(HasMetadata resource) {
+        return new Confirmations(resource, annotation.moves(resource));
     }
 
     /** Returns the existing objects of a {@code @Desired} method. */

@@ -3,16 +3,13 @@ package io.davit.operator.runtime.reconcile.placement;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.operator.cache.Key;
-import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.Location;
 import io.davit.operator.runtime.reconcile.dependent.Pruner;
-import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.reconcile.step.DeletionPolicy;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -98,19 +95,6 @@ public record Pruners(Placements placements) {
         return Report.of(reports);
     }
 
-    /** Deletes the objects that a {@code @TargetCluster} method has placed, before it places them elsewhere. */
-    Report deleteObjectsOf(Step targetMethod, Placement placement, HasMetadata resource) {
-        List<Report> reports = new ArrayList<>();
-        fetch(placement, resource, reports::add).ifPresent(found -> {
-            List<? extends HasMetadata> objects = found.objects().stream()
-                    .filter(object -> found.pruner().planner().findStep(object).stream()
-                            .allMatch(step -> step.targetMethod().equals(targetMethod.name())))
-                    .toList();
-            reports.add(found.named(found.pruner().deleteAll(resource, true, objects)));
-        });
-        return Report.of(reports);
-    }
-
     private Dependents atHome(HasMetadata resource) {
         return new Dependents(home(), home().dependentsOf(Key.of(resource)));
     }
@@ -164,18 +148,12 @@ public record Pruners(Placements placements) {
 
     private Optional<Dependents> fetch(Placement placement, HasMetadata resource, Consumer<Report> failures) {
         try {
-            TargetSession session = placements.sessionAt(placement, resource);
-            return Optional.of(new Dependents(session.objects().pruner(), session.fetchDependents(resource)));
-        } catch (Waiting | Stalled | KubernetesClientException e) {
-            Failure failure = Failure.of(resource, DELETION, e);
-            String message = "%s; to leave the objects in the target %s and go on, run %s %s=Retain"
-                    .formatted(
-                            failure.problem().message(),
-                            placement.target(),
-                            Commands.annotate(resource),
-                            DeletionPolicy.DELETION_POLICY_ANNOTATION);
-            failures.accept(
-                    failure.report().withProblems(List.of(failure.problem().withMessage(message))));
+            return placements
+                    .sessionUnlessAbandoned(placement, resource)
+                    .map(session ->
+                            new Dependents(session.objects().pruner(), placements.fetchDependents(session, resource)));
+        } catch (Waiting e) {
+            failures.accept(Failure.of(resource, DELETION, e).report());
             return Optional.empty();
         }
     }

@@ -3,78 +3,136 @@ package io.davit.operator.runtime.reconcile.placement;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.operator.plan.Step;
-import io.davit.operator.runtime.reconcile.step.Annotations;
-import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.reconcile.step.DeletionPolicy;
+import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Permit;
-import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** Acts on the result of a {@code @TargetCluster} method: it records the placement before any object is written there. */
-public record TargetSelection(Placements placements, Pruners pruners) {
-
-    /** The annotation with which a user confirms a move. Its value is a {@link Placement#confirmation}. */
-    static final String MOVE_ANNOTATION = "davit.io/move-to";
+/**
+ * Acts on the result of a {@code @TargetCluster} method: it records the placement before any object is written there, and
+ * lets the objects be in no other place unless a move was confirmed.
+ */
+public record TargetSelection(Placements placements) {
 
     /**
      * Returns the method's outcome if its target is recorded and available.
      *
      * @param annotate adds annotations to the resource
      * @throws Waiting if the target is unavailable
-     * @throws Stalled if it is unknown, or is not the recorded one
+     * @throws Stalled if it is unknown, or is not the one that has the objects
      */
     public StepOutcome select(
             Step step, StepOutcome outcome, HasMetadata resource, Consumer<Map<String, String>> annotate) {
         if (!(outcome.result() instanceof StepResult.Value(String target, Permit permit))) {
             return outcome;
         }
-        Placement wanted = placements.sessionOf(target, resource).placement();
-        if (wanted.equals(placements.annotation().read(resource).get(step.name()))) {
-            return outcome;
-        }
-        if (!permit.allows(Permit.DELETE)) {
+        TargetSession session = placements.sessionOf(target, resource);
+        Placement wanted = session.placement();
+        Map<String, Placement> stored = placements.annotation().read(resource);
+        boolean certain = permit.allows(Permit.DELETE);
+        if (!certain && !wanted.equals(stored.get(step.name()))) {
             throw new Waiting("Waiting", "the target is not chosen while an input is unknown or the spec is invalid");
         }
-        Map<String, Placement> recorded = placements.of(resource);
-        Placement current = recorded.put(step.name(), wanted);
-        Report move = current == null || current.isSamePlaceAs(wanted)
-                ? Report.EMPTY
-                : leave(step, current, wanted, resource);
-        if (move.hasProblems()) {
-            return new StepOutcome(new StepResult.Unavailable(move.problems().getFirst()), move);
+        Map<String, Placement> next =
+                new TreeMap<>(wanted.equals(stored.get(step.name())) ? stored : placements.of(resource));
+        Placement recorded = next.put(step.name(), wanted);
+        Confirmations confirmations = placements.confirmationsOf(resource);
+        int moves = confirmations.moves();
+        StepOutcome result = outcome;
+
+        if (recorded != null && !recorded.isSamePlaceAs(wanted)) {
+            next.putAll(leave(step, recorded, session, confirmations));
+            moves++;
+            result = outcome.and(Requeue.IMMEDIATELY); // to look for a second copy
+        } else if (findSecondCopy(step, session, next, resource).orElse(null) instanceof Placement other) {
+            if (certain && confirmations.allowsMove(step, other, wanted)) {
+                next.putAll(new Moves(placements).begin(step, other, session, resource));
+                moves++;
+            } else {
+                result = reportSecondCopy(step, outcome, other, session, confirmations);
+            }
         }
-        // The entry of a method that has been renamed is no longer needed.
-        recorded.entrySet().removeIf(each -> each.getValue().isSamePlaceAs(wanted) && !isMethod(each.getKey()));
-        annotate.accept(placements.annotation().format(resource, recorded));
-        return outcome.after(move);
+        // The entry of a renamed method is no longer needed, and neither is that of a move which was undone.
+        next.entrySet()
+                .removeIf(each -> each.getValue().isSamePlaceAs(wanted) && !isNeeded(each.getKey(), step, resource));
+        if (certain && (moves != confirmations.moves() || !next.equals(stored))) {
+            annotate.accept(placements.annotation().format(resource, next, moves));
+        }
+        return result;
     }
 
-    private Report leave(Step step, Placement current, Placement wanted, HasMetadata resource) {
+    /** Returns the entry for the former placement; empty if its objects are abandoned. */
+    private Map<String, Placement> leave(
+            Step step, Placement former, TargetSession session, Confirmations confirmations) {
+        Placement wanted = session.placement();
         // Under the same name, the target no longer leads to the objects.
-        boolean deletes = !current.target().equals(wanted.target())
-                && placements.connections().find(current.target()).isPresent()
-                && !DeletionPolicy.isRetain(resource);
-        if (!Annotations.get(resource, MOVE_ANNOTATION).equals(Optional.of(wanted.confirmation()))) {
+        boolean deletes = !former.target().equals(wanted.target())
+                && placements.connections().find(former.target()).isPresent()
+                && !DeletionPolicy.isRetain(confirmations.resource());
+        if (!confirmations.allowsMove(step, former, wanted)) {
             throw new Stalled(
                     "TargetChanged",
-                    "%s; undo that change, or %s and create new ones with: %s %s=%s"
+                    "%s; undo that change, or create new ones and %s with: %s"
                             .formatted(
-                                    current.describeChangeTo(wanted),
-                                    deletes ? "delete the objects with their data" : "abandon the objects",
-                                    Commands.annotate(resource),
-                                    MOVE_ANNOTATION,
-                                    wanted.confirmation()));
+                                    former.describeChangeTo(wanted),
+                                    deletes
+                                            ? "then delete the objects with their data (both copies run until the new ones are ready)"
+                                            : "abandon the objects",
+                                    confirmations.moveCommand(step, former, wanted)));
         }
-        return deletes ? pruners.deleteObjectsOf(step, current, resource) : Report.EMPTY;
+        return deletes ? new Moves(placements).begin(step, former, session, confirmations.resource()) : Map.of();
     }
 
-    private boolean isMethod(String name) {
+    /** Finds another target that has objects of the method, as after a restore from before a move. */
+    private Optional<Placement> findSecondCopy(
+            Step step, TargetSession current, Map<String, Placement> recorded, HasMetadata resource) {
+        if (DeletionPolicy.isRetain(resource)) {
+            return Optional.empty();
+        }
+        return placements.connections().all().stream()
+                .flatMap(connection -> connection.availability() instanceof Availability.Available(TargetSession other)
+                                && !other.equals(current)
+                        ? Stream.of(other)
+                        : Stream.empty())
+                .filter(other -> other.objectsOf(step, resource)
+                        .anyMatch(object ->
+                                !other.metadata().isRetained(object, null) && !current.holds(other, object, resource)))
+                .map(TargetSession::placement)
+                .filter(place -> recorded.entrySet().stream()
+                        .noneMatch(each -> Moves.isFormer(each.getKey(), step, resource)
+                                && each.getValue().isSamePlaceAs(place)))
+                .findFirst();
+    }
+
+    /** The objects that exist here are still maintained. If there are none, the others may have the only data. */
+    private static StepOutcome reportSecondCopy(
+            Step step, StepOutcome outcome, Placement other, TargetSession session, Confirmations confirmations) {
+        Stalled copy = new Stalled(
+                "SecondCopy",
+                "the resource selects the target %s, but has objects in %s; select that target, or delete the objects with their data once those in %1$s are ready with: %s"
+                        .formatted(
+                                session.placement().target(),
+                                other.target(),
+                                confirmations.moveCommand(step, other, session.placement())));
+        if (session.objectsOf(step, confirmations.resource()).findAny().isEmpty()) {
+            throw copy;
+        }
+        return outcome.after(
+                Failure.of(confirmations.resource(), step.name(), copy).report());
+    }
+
+    private boolean isNeeded(String key, Step selected, HasMetadata resource) {
         return placements.plan().steps().stream()
-                .anyMatch(step -> step.selectsTarget() && step.name().equals(name));
+                .filter(Step::selectsTarget)
+                .anyMatch(step ->
+                        step.name().equals(key) || (!step.equals(selected) && Moves.isFormer(key, step, resource)));
     }
 }

@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile.placement;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.ClientVariant;
 import io.davit.operator.runtime.api.Kind;
@@ -19,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -153,6 +155,28 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
         found.removeIf(
                 object -> !location.contains(Key.of(object)) || !metadata().isTrusted(object, resource));
         return found;
+    }
+
+    /** Returns the cached objects that a {@code @TargetCluster} method has provably placed here for a resource. */
+    Stream<HasMetadata> objectsOf(Step targetMethod, HasMetadata resource) {
+        return objects.pruner().dependentsOf(Key.of(resource)).stream()
+                .filter(object -> !object.isMarkedForDeletion() && metadata().isTrusted(object, resource))
+                .filter(object -> objects.pruner()
+                        .planner()
+                        .findStep(object)
+                        .filter(step -> step.targetMethod().equals(targetMethod.name()))
+                        .isPresent())
+                .map(HasMetadata.class::cast);
+    }
+
+    /** Returns whether another session's object is also this one's, as can happen if two targets share a cluster. */
+    boolean holds(TargetSession other, HasMetadata object, HasMetadata resource) {
+        Key key = Key.of(object);
+        return clusterId.equals(other.clusterId)
+                && (staysInOwnNamespace
+                        ? namespacesOf(Key.of(resource))
+                                .contains(Objects.requireNonNullElse(key.namespace(), key.name()))
+                        : location.contains(key));
     }
 
     /** @throws KubernetesClientException unless the same cluster responds in time */

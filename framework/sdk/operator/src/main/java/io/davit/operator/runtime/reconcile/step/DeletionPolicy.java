@@ -7,6 +7,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 public final class DeletionPolicy {
     public static final String DELETION_POLICY_ANNOTATION = "davit.io/deletion-policy";
 
+    /** Names the targets in which a resource leaves its objects, because they are gone. Its cleanups still run. */
+    public static final String ABANDON_TARGET_ANNOTATION = "davit.io/abandon-target";
+
     private DeletionPolicy() {}
 
     /** @throws Stalled if the value is unknown, because a typo must not cause a deletion */

@@ -20,6 +20,7 @@ import io.davit.operator.runtime.apply.Applier;
 import io.davit.operator.runtime.apply.DeletionLog;
 import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.apply.InvalidResultException;
+import io.davit.operator.runtime.apply.Location;
 import io.davit.operator.runtime.apply.Ownership;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.event.CredentialRedactor;
@@ -255,7 +256,7 @@ class ChangePlannerTest {
                 ownership,
                 new Applier(API, metadata, ownership, new DeletionLog((object, type, reason, message) -> {})),
                 new DependentCaches(PLAN, metadata, informers, Set.of()),
-                new OptionalKinds(PLAN, API, informers, Stream.empty()),
+                new OptionalKinds(PLAN, Location.HOME, API, informers, Stream.empty()),
                 null);
     }
 }
