@@ -20,7 +20,7 @@ public final class PrivateDirectories {
     /** Creates a private directory unless it exists. Missing parents get the usual permissions. */
     public static void createIfAbsent(Path directory) throws IOException {
         Path parent = directory.toAbsolutePath().getParent();
-        if (parent != null && !Files.isDirectory(parent)) {
+        if (parent != null && !Files.exists(parent)) {
             Files.createDirectories(parent);
         }
         try {
