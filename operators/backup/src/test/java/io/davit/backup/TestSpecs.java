@@ -57,6 +57,13 @@ public final class TestSpecs {
         return new Backup.Command(name, namespace, podSelector, container, image, env, dump, restore, null, null, null);
     }
 
+    /** A dump of a database that is not on its pod's PVC. */
+    public static Backup.Command commandWithoutPvc(
+            String name, String namespace, LabelSelector podSelector, List<String> dump, List<String> restore) {
+        return new Backup.Command(
+                name, namespace, podSelector, null, null, null, dump, restore, List.of("none"), null, null);
+    }
+
     public static Restore.Spec restoreSpec(
             String backup,
             @Nullable String run,

@@ -480,13 +480,10 @@ spec:
         InMemoryRun run = backUp(
                 BackupFixtures.namespaceSource(namespace),
                 BackupFixtures.volumeSource(namespace, "data-db-0"),
-                BackupFixtures.commandSource(TestSpecs.command(
+                BackupFixtures.commandSource(TestSpecs.commandWithoutPvc(
                         "rows",
                         namespace,
                         new LabelSelector(List.of(), Map.of("app", "db")),
-                        null,
-                        null,
-                        null,
                         List.of("echo", "rows"),
                         List.of("sh", "-c", "cat >> /data/file"))));
         execInDatabase("echo initialized > /data/file");

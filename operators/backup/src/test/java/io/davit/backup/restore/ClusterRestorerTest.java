@@ -427,8 +427,8 @@ class ClusterRestorerTest {
                 client,
                 BackupFixtures.namespaceSource("data"),
                 BackupFixtures.volumeSource("data", "files"),
-                BackupFixtures.commandSource(TestSpecs.command(
-                        "table", "data", db, null, null, null, List.of("cat", "/table"), List.of("tee", "/table"))));
+                BackupFixtures.commandSource(TestSpecs.commandWithoutPvc(
+                        "table", "data", db, List.of("cat", "/table"), List.of("tee", "/table"))));
         assertThat(new String(run.get("commands/data/table/data"), StandardCharsets.UTF_8))
                 .isEqualTo("42\n");
         execInDatabasePod(client, "echo 18 > /files/PG_VERSION");
