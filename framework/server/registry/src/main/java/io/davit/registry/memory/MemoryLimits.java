@@ -73,9 +73,9 @@ public record MemoryLimits(long total, long namespace) {
         return full && !SYSTEM_NAMESPACES.contains(name) ? Verdict.TOTAL_FULL : Verdict.FITS;
     }
 
-    /** Returns twice the total, and at least half of the heap. */
+    /** Returns the total with a second reserve, and at least half of the heap. */
     private long ownTotal() {
-        return total == 0 ? 0 : 2 * Math.max(total, defaultTotal());
+        return total == 0 ? 0 : Math.max(total + 2 * (total / RESERVE_DIVISOR), 2 * defaultTotal());
     }
 
     private static boolean isReached(long limit, long used, boolean withReserve) {
