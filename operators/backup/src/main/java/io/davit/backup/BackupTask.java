@@ -227,11 +227,12 @@ final class BackupTask {
     private Run capture(
             Repository repository, BackupRun run, Backup backup, RunId id, Consumer<BackupRun.Status> progress) {
         try {
-            retentionTask.detectSecondWriter(backup, repository, repository.runs(id.series()));
+            List<Run> stored = repository.runs(id.series());
+            retentionTask.detectSecondWriter(backup, repository, stored);
             locationResolver.clusterIdentity().recordStart(run, clock.instant());
             List<Run> earlier = repository.ownClusterRuns(id.series());
             VolumeLimits limits =
-                    volumeGuard.limitsFor(backup, locationResolver.findDirectory(backup), earlier, clock.instant());
+                    volumeGuard.limitsFor(backup, locationResolver.findDirectory(backup), stored, clock.instant());
             return writeRun(run, backup, repository.beginRun(id), earlier, limits, progress);
         } catch (RepositoryException e) {
             if (e.reason() != Reason.Exists) {

@@ -36,7 +36,7 @@ record VolumeGuard(
 
     /**
      * @param directory that of the Backup's location, if it has one
-     * @param earlierRuns this cluster's runs of the Backup
+     * @param earlierRuns the Backup's runs under any cluster ID, because the cluster may have given one up
      */
     VolumeLimits limitsFor(Backup backup, Optional<Path> directory, List<Run> earlierRuns, Instant now) {
         return new VolumeLimits(
