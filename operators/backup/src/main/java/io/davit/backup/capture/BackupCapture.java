@@ -129,7 +129,7 @@ public final class BackupCapture {
                                     context.progressListener()
                                             .accept("running command "
                                                     + source.command().name());
-                                    data.captureCommand(source.command(), selector.coveredByDefault(), warnings);
+                                    data.captureCommand(source.command(), selector.claimNames(), warnings);
                                 }
                             }));
             volumes.finish();

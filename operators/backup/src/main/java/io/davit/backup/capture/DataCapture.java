@@ -96,8 +96,8 @@ final class DataCapture {
         return dataMover.parallelism();
     }
 
-    /** @param coveredByDefault the PVC of each dump that names none, which is stored as if it did */
-    void captureCommand(Command command, Map<DataPath, DataPath> coveredByDefault, Consumer<String> warnings) {
+    /** @param claimNames the PVCs that each dump covers, which the run stores instead of those that its source names */
+    void captureCommand(Command command, Map<DataPath, List<String>> claimNames, Consumer<String> warnings) {
         String namespace = Objects.requireNonNullElse(command.namespace(), backupNamespace);
         DataPath path = new DataPath(DataPath.COMMANDS_KIND, namespace, command.name());
         String image = command.image();
@@ -113,8 +113,7 @@ final class DataCapture {
             }
         }
         ObjectNode descriptor = (ObjectNode) api.toTree(command);
-        Optional.ofNullable(coveredByDefault.get(path))
-                .ifPresent(volume -> descriptor.putArray("claimNames").add(volume.name()));
+        claimNames.getOrDefault(path, List.of()).forEach(descriptor.putArray("claimNames")::add);
         dataEntries.addDescriptor(path, descriptor);
         dataProgress.finish(path);
     }

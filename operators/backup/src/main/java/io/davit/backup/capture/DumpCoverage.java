@@ -4,6 +4,7 @@ import io.davit.backup.content.DataPath;
 import io.davit.crds.backup.Backup.Command;
 import io.davit.locations.command.ExecPods;
 import io.davit.operator.client.ClusterClient;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Objects;
@@ -16,16 +17,27 @@ import java.util.Objects;
  */
 record DumpCoverage(DataPath dump, List<DataPath> candidates, boolean named) {
 
+    /** The claim name by which a dump covers no PVC. */
+    private static final String NONE = "none";
+
     static DumpCoverage of(ClusterClient api, Command command, String backupNamespace) {
         String namespace = Objects.requireNonNullElse(command.namespace(), backupNamespace);
-        List<String> named = Objects.requireNonNullElse(command.claimNames(), List.of());
+        List<String> names = Objects.requireNonNullElse(command.claimNames(), List.of());
+        List<String> mounted = names.contains(NONE) ? List.of() : listPvcsOfPods(api, command, namespace);
+        // Names that are all misspelled or outdated must not pass for "none".
+        boolean named = mounted.isEmpty()
+                ? !names.isEmpty()
+                : names.stream()
+                        .anyMatch(name -> mounted.contains(name)
+                                || api.get(PersistentVolumeClaim.class, namespace, name)
+                                        .isPresent());
         return new DumpCoverage(
                 new DataPath(DataPath.COMMANDS_KIND, namespace, command.name()),
-                (named.isEmpty() ? listPvcsOfPods(api, command, namespace) : named)
+                (named ? names : mounted)
                         .stream()
                                 .map(name -> new DataPath(DataPath.VOLUMES_KIND, namespace, name))
                                 .toList(),
-                !named.isEmpty());
+                named);
     }
 
     /** All matching pods count, because a restore may find another one ready first. */

@@ -54,6 +54,7 @@ final class VolumeSelector {
 
     private final Map<DataPath, DataPath> coveredByDefault = new LinkedHashMap<>();
 
+    private final Map<DataPath, List<String>> claimNames = new HashMap<>();
     private final List<DumpCoverage> ambiguousDumps = new ArrayList<>();
     private final List<DataPath> locationVolumes = new ArrayList<>();
 
@@ -145,6 +146,11 @@ final class VolumeSelector {
         return coveredByDefault;
     }
 
+    /** Returns the PVCs that each dump is known to cover. */
+    Map<DataPath, List<String>> claimNames() {
+        return claimNames;
+    }
+
     /** Returns the dumps whose databases may be on a selected PVC. */
     List<DumpCoverage> ambiguousDumps() {
         return ambiguousDumps;
@@ -159,12 +165,12 @@ final class VolumeSelector {
         List<DataPath> candidates = coverage.candidates();
         if (coverage.named()) {
             candidates.forEach(this::deselect);
-            return;
-        }
-        if (candidates.size() == 1
+            claimNames.put(coverage.dump(), coverage.claimNames());
+        } else if (candidates.size() == 1
                 && (isDiscovered(candidates.getFirst()) || coveredByDefault.containsValue(candidates.getFirst()))) {
             deselect(candidates.getFirst());
             coveredByDefault.put(coverage.dump(), candidates.getFirst());
+            claimNames.put(coverage.dump(), coverage.claimNames());
         } else if (candidates.stream().anyMatch(selectedVolumes::containsKey)) {
             ambiguousDumps.add(coverage);
         }

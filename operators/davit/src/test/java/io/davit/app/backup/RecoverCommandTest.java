@@ -123,6 +123,17 @@ class RecoverCommandTest {
                 .containsExactly("old", "old");
     }
 
+    @Test
+    void aDumpThatNamesNoExistingPvcCoversThatOfItsPod() {
+        install(lost, "misspelled", "db", "old");
+        lost.backUp("misspelled", "1", "{namespaces: [misspelled]}, " + addingDump("bd"));
+
+        run("recover misspelled --yes", 0);
+
+        assertThat(statusOfRun("misspelled-1").warnings()).anyMatch(each -> each.contains("claimNames: [db]"));
+        assertThat(cluster.rows("misspelled", "db")).containsExactly("old");
+    }
+
     /** Such a run is like those of earlier releases, which copied the files unless the dump named the PVC. */
     @Test
     void restoresEitherTheDumpOrTheFilesOfARunThatHasBoth() {
