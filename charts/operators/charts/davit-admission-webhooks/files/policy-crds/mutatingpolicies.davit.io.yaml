@@ -52,7 +52,7 @@ spec:
                   type: object
                   x-kubernetes-preserve-unknown-fields: true
               failurePolicy:
-                description: Whether an error in an expression or parameter counts against the request (Fail, the default) or not (Ignore).
+                description: Whether an error in an expression or parameter, or an outage of the webhook service, counts against the request (Fail, the default) or not (Ignore).
                 type: string
               paramKind:
                 description: The apiVersion and kind of the parameters.
