@@ -66,6 +66,12 @@ final class Node {
         terminal.run(clusterCommand("down"));
     }
 
+    /** Cuts the power, and starts the node again with its files. */
+    void reboot() throws IOException, InterruptedException {
+        stop();
+        terminal.run(clusterCommand("up"));
+    }
+
     Path directory() {
         return directory;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.e2e.Guide;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -36,7 +37,7 @@ class PolicyEnforcementIT {
         node = new Node(directory);
         node.start(System.getProperty("kubernetes.oldest"));
         node.importImage("davit-admission-webhooks");
-        node.run(Guide.readPage("webhook-service.md").commandContaining("helm install") + " --wait");
+        installService();
         node.apply(Guide.readPage("webhook-service.md").yamlContaining("name: team-label"));
     }
 
@@ -102,36 +103,63 @@ class PolicyEnforcementIT {
         node.run("kubectl delete validatingpolicies.davit.io settings");
     }
 
+    /** No replica can start until a controller has removed the taint of the new Node, which a policy matches. */
     @Test
     @Order(4)
-    void recoversFromTheLossOfAllPodsAndARestartOfTheNode() throws Exception {
+    void recoversFromTheLossOfAllPodsAndARebootOfTheNode() throws Exception {
+        node.apply("""
+        apiVersion: davit.io/v1
+        kind: ValidatingPolicy
+        metadata: {name: nodes}
+        spec:
+          validationActions: [Deny]
+          matchConstraints:
+            resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [nodes]}]
+          validations: [{expression: "!object.metadata.?labels.forbidden.hasValue()"}]
+        """);
         node.run("kubectl create namespace kube-flannel");
-        node.run("kubectl --namespace kube-flannel create deployment network --image nginx:1.29 --replicas 0");
-        node.run("""
-        kubectl --namespace kube-flannel patch deployment network --patch '{"spec": {"template": {"metadata": {"labels": {"team": "a"}}}}}'
-        """ + SCALE_COMMAND + 0);
-        awaitNoReplica();
-        node.run(
-                "kubectl create deployment shop --image nginx:1.29 --dry-run=server 2>&1 | grep 'failed calling webhook'");
-        node.run("kubectl --namespace kube-flannel scale deployment network --replicas 1");
+        List<String> namespaces = List.of("default", "kube-flannel");
+        for (String namespace : namespaces) {
+            node.apply("""
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: agent, namespace: %s}
+            spec:
+              replicas: 0
+              selector: {matchLabels: {team: a}}
+              template:
+                metadata: {labels: {team: a}}
+                spec: {containers: [{name: agent, image: "nginx:1.29"}]}
+            """.formatted(namespace));
+        }
+        String labelNode = "! kubectl label node node forbidden=true --dry-run=server";
+        eventually(() -> assertThat(node.run(labelNode)).contains("(nodes)"));
+
+        startOutage();
+        assertThat(node.run(labelNode)).contains("failed calling webhook");
+        for (String namespace : namespaces) {
+            node.run("kubectl scale deployment agent --replicas 1 --namespace " + namespace);
+        }
         eventually(() -> assertThat(node.get("pods --namespace kube-flannel").path("items"))
                 .hasSize(1));
-        node.run(SCALE_COMMAND + 1);
+        eventually(() -> assertThat(node.get("deployment/agent").path("status").toString())
+                .contains("failed calling webhook"));
+        node.run("kubectl delete node node");
         node.run("kubectl delete pods --all --all-namespaces --force");
+        node.run(SCALE_COMMAND + 1);
 
-        node.stop();
-        node.start(System.getProperty("kubernetes.oldest"));
+        node.reboot();
 
         awaitRejection("(team-label)");
-        node.run(CREATE_POD_COMMAND + " --labels team=a");
+        for (String namespace : namespaces) {
+            node.run("kubectl wait deployment agent --for condition=Available --timeout 4m --namespace " + namespace);
+        }
     }
 
     @Test
     @Order(5)
     void failsClosedWhenWebhookIsDownUntilBypassed() throws Exception {
-        node.run(SCALE_COMMAND + 0);
-        awaitNoReplica();
-        awaitRejection("failed calling webhook");
+        startOutage();
         node.run("kubectl create service clusterip web --tcp 80");
 
         node.run(guide.commandContaining("kubectl patch"));
@@ -144,19 +172,36 @@ class PolicyEnforcementIT {
     /** No replica is left that could unregister the webhooks. */
     @Test
     @Order(6)
+    void blocksNothingAfterAnUninstallationDuringAnOutage() throws Exception {
+        startOutage();
+
+        node.run(Guide.readPage("policies-overview.md").commandContaining("helm uninstall"));
+
+        eventually(() -> node.run(CREATE_POD_COMMAND));
+    }
+
+    @Test
+    @Order(7)
     void blocksNothingAfterItsNamespaceIsDeletedDuringAnOutage() throws Exception {
-        node.run(SCALE_COMMAND + 0);
-        awaitNoReplica();
-        awaitRejection("failed calling webhook");
+        installService();
+        awaitRejection("(team-label)");
+        startOutage();
 
         node.run("kubectl delete namespace policies");
 
+        node.get("validatingwebhookconfiguration policies-policies-davit-admission-webhooks");
         node.run(CREATE_POD_COMMAND);
     }
 
-    private void awaitNoReplica() {
+    private void installService() throws Exception {
+        node.run(Guide.readPage("webhook-service.md").commandContaining("helm install") + " --wait");
+    }
+
+    private void startOutage() throws Exception {
+        node.run(SCALE_COMMAND + 0);
         eventually(() ->
                 assertThat(node.get("pods " + POD_SELECTOR_FLAGS).path("items")).isEmpty());
+        awaitRejection("failed calling webhook");
     }
 
     private void awaitRejection(String message) {
