@@ -27,6 +27,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -144,9 +145,14 @@ public final class DavitServerAutoConfiguration {
     @Bean
     @Lazy(false)
     AutoCloseable davitCompaction(Store store, DavitServerProperties properties, StateLocations locations) {
-        Duration retention = properties.historyRetention(locations.engine());
-        return store instanceof SharedStore shared
-                ? shared.compactKeeping(retention)
+        Duration retention = properties.keepHistory();
+        Supplier<Duration> byDefault =
+                () -> DavitServerProperties.defaultRetention(locations.engine(), store.isDiskFull());
+        if (store instanceof SharedStore shared) {
+            return shared.compactKeeping(retention == null ? byDefault.get() : retention);
+        }
+        return retention == null
+                ? CompactionSchedule.start(store, byDefault)
                 : CompactionSchedule.start(store, retention);
     }
 

@@ -24,7 +24,7 @@ import org.springframework.util.unit.DataSize;
  * @param tokenAuthFile Static token file, with one token,user,uid,"group1,group2" entry per line.
  * @param authenticationManager Authentication with one of the application's Spring Security beans.
  * @param keepHistory Minimum time for which previous revisions of objects are retained. Defaults to 48h on disk and in
- *     PostgreSQL, and to 5m in memory and in etcd.
+ *     PostgreSQL, and to 5m in memory, in etcd and while the disk is full.
  * @param eventTtl Time for which Events are retained after their last write. 0 retains them forever.
  * @param maxObjectMemory Heap that all stored objects may take, or 0 for no limit. Defaults to a quarter of the maximum heap size.
  * @param maxNamespaceMemory Heap that the objects of one namespace may take, or 0 for no limit. Defaults to half of max-object-memory.
@@ -71,13 +71,13 @@ record DavitServerProperties(
                 "event-ttl must be a positive duration, or 0 to disable expiry, not " + eventTtl);
     }
 
-    /** Users ask who changed something yesterday. The heap and etcd's quota are too small to keep that much. */
-    Duration historyRetention(StateLocations.Engine engine) {
-        if (keepHistory != null) {
-            return keepHistory;
-        }
+    /**
+     * Users ask who changed something yesterday. The heap and etcd's quota are too small to keep that much, and on a
+     * full disk, the history would block all writes until it expires.
+     */
+    static Duration defaultRetention(StateLocations.Engine engine, boolean isDiskFull) {
         return switch (engine) {
-            case EMBEDDED, POSTGRESQL -> Duration.ofHours(48);
+            case EMBEDDED, POSTGRESQL -> isDiskFull ? CompactionSchedule.DEFAULT_KEEP : Duration.ofHours(48);
             case MEMORY, ETCD -> CompactionSchedule.DEFAULT_KEEP;
         };
     }

@@ -241,13 +241,13 @@ class DavitServerAutoConfigurationTest {
     }
 
     @Test
-    void keepsYesterdaysHistoryUnlessTheStoreIsSmall() {
-        contextRunner.run(context -> assertThat(StateLocations.Engine.values())
-                .filteredOn(engine -> context.getBean(DavitServerProperties.class)
-                                .historyRetention(engine)
-                                .toDays()
-                        == 2)
-                .containsExactlyInAnyOrder(StateLocations.Engine.EMBEDDED, StateLocations.Engine.POSTGRESQL));
+    void keepsYesterdaysHistoryUnlessTheStoreIsSmallOrFull() {
+        assertThat(StateLocations.Engine.values())
+                .filteredOn(engine ->
+                        DavitServerProperties.defaultRetention(engine, false).toHours() == 48)
+                .containsExactlyInAnyOrder(StateLocations.Engine.EMBEDDED, StateLocations.Engine.POSTGRESQL);
+        assertThat(DavitServerProperties.defaultRetention(StateLocations.Engine.EMBEDDED, true))
+                .hasMinutes(5);
     }
 
     @Test

@@ -41,6 +41,11 @@ public abstract class ForwardingStore implements Store {
     }
 
     @Override
+    public boolean isDiskFull() {
+        return store.isDiskFull();
+    }
+
+    @Override
     public boolean skipsRevisions() {
         return store.skipsRevisions();
     }

@@ -64,6 +64,11 @@ public interface Store extends AutoCloseable {
         return true;
     }
 
+    /** Returns whether the engine currently rejects writes for lack of space on this machine's disk. */
+    default boolean isDiskFull() {
+        return false;
+    }
+
     /** Whether the revision also jumps without a restore, such as after a failover. See {@code Lineage}. */
     default boolean skipsRevisions() {
         return false;

@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,7 @@ public final class CompactionSchedule implements AutoCloseable {
 
     private final Store store;
     private final Clock clock;
-    private final Duration retention;
+    private final Supplier<Duration> retention;
     private final RevisionTimeline revisionTimeline;
 
     private @Nullable Future<?> scheduledTask;
@@ -41,7 +42,8 @@ public final class CompactionSchedule implements AutoCloseable {
     private boolean timelineRestored;
     private boolean closed;
 
-    private CompactionSchedule(Store store, Clock clock, InstantSource elapsedTimeSource, Duration retention) {
+    private CompactionSchedule(
+            Store store, Clock clock, InstantSource elapsedTimeSource, Supplier<Duration> retention) {
         this.store = store;
         this.clock = clock;
         this.revisionTimeline = new RevisionTimeline(elapsedTimeSource);
@@ -55,7 +57,16 @@ public final class CompactionSchedule implements AutoCloseable {
 
     /** Starts compacting on a dedicated thread, every 5 minutes or every {@code retention}, whichever is shorter. */
     public static CompactionSchedule start(Store store, Duration retention) {
-        Duration interval = retention.compareTo(DEFAULT_EVERY) < 0 ? retention : DEFAULT_EVERY;
+        return startOnOwnThread(
+                store, retention.compareTo(DEFAULT_EVERY) < 0 ? retention : DEFAULT_EVERY, () -> retention);
+    }
+
+    /** Starts compacting every 5 minutes on a dedicated thread, with a retention that each run asks for. */
+    public static CompactionSchedule start(Store store, Supplier<Duration> retention) {
+        return startOnOwnThread(store, DEFAULT_EVERY, retention);
+    }
+
+    private static CompactionSchedule startOnOwnThread(Store store, Duration interval, Supplier<Duration> retention) {
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("davit-compaction").factory());
         InstantSource monotonicClock = () -> Instant.EPOCH.plusNanos(System.nanoTime());
@@ -69,7 +80,7 @@ public final class CompactionSchedule implements AutoCloseable {
      */
     public static CompactionSchedule start(
             Store store, Duration interval, Duration retention, Clock clock, ScheduledExecutorService scheduler) {
-        return new CompactionSchedule(store, clock, clock, retention).scheduleEvery(interval, scheduler);
+        return new CompactionSchedule(store, clock, clock, () -> retention).scheduleEvery(interval, scheduler);
     }
 
     private CompactionSchedule scheduleEvery(Duration interval, ScheduledExecutorService scheduler) {
@@ -100,7 +111,7 @@ public final class CompactionSchedule implements AutoCloseable {
                 timelineRestored = true;
             }
             revisionTimeline.addSample(store.revision());
-            Long old = revisionTimeline.pollOlderThan(retention);
+            Long old = revisionTimeline.pollOlderThan(retention.get());
             if (old != null) {
                 // The recorded revision was the latest at that time, so it was still current within the retention
                 // period.

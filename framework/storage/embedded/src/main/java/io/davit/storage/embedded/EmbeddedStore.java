@@ -216,6 +216,12 @@ public final class EmbeddedStore implements Store, CheckpointStore {
     }
 
     @Override
+    public boolean isDiskFull() {
+        requireOpen();
+        return spaceCheck.checkFreeSpace() != null;
+    }
+
+    @Override
     public long revision() {
         requireOpen();
         return revisions.visibleRevision;

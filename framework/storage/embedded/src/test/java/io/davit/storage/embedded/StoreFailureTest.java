@@ -276,7 +276,9 @@ class StoreFailureTest {
             assertThat(store.get("/a").map(Entry::modRevision)).contains(a);
             assertThat(store.get("/b")).isEmpty();
             assertThat(store.revision()).isEqualTo(a);
+            assertThat(store.isDiskFull()).isTrue();
             Files.delete(filler);
+            assertThat(store.isDiskFull()).isFalse();
             committedRevision(store.compareAndSet("/b", 0, new byte[1000]));
         }
     }
