@@ -57,8 +57,7 @@
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>js-yaml</artifactId>
-      <!-- The newest WebJar. 4.3.3 limits the cost of merge keys and of aliases in keys; yaml.js merges no keys and limits all aliases. -->
-      <version>4.3.1</version>
+      <version>4.3.3</version>
       <scope>runtime</scope>
       <exclusions>
         <!-- for its command line -->
