@@ -87,8 +87,10 @@ export function pathText(path) {
 export function jsonPatch(before, after) {
   const metadata = { ...without(after.metadata, ['managedFields']), resourceVersion: before.metadata.resourceVersion };
   const changed = namesOf(before, after).filter(name => name !== 'metadata' && !same(field(before, name), field(after, name)));
-  return [{ op: 'add', path: '/metadata', value: metadata }, ...changed.flatMap(name => {
+  /** @type {(name: string) => object[]} */
+  const set = name => {
     const [path, value] = [`/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`, field(after, name)];
     return value === undefined ? [{ op: 'add', path, value: {} }, { op: 'remove', path }] : [{ op: 'add', path, value }];
-  })];
+  };
+  return [{ op: 'add', path: '/metadata', value: metadata }, ...changed.flatMap(set)];
 }
