@@ -1,6 +1,6 @@
 // The YAML editor, with field managers in the margin and schema-based completion.
 // It uses a plain textarea, which works with screen readers and phones; syntax highlighting is drawn in a layer behind it.
-import { html, useAsync, useEffect, useMemo, useRef, useState } from '../ui.js';
+import { html, useAsync, useLayoutEffect, useMemo, useRef, useState } from '../ui.js';
 import { permission, useAllowed } from '../api/access.js';
 import { drafts } from '../api/drafts.js';
 import { loadSchema } from '../api/schema.js';
@@ -84,8 +84,13 @@ export function Editor({ kind, object, template = '', at, isNew, isDeleted, focu
   const managed = base.metadata.managedFields ?? [];
   const ownersAt = place => (place.keyEnd === place.keyStart && !place.isText && typeof place.path.at(-1) !== 'number' ? [] : ownersOf(managed, parsed.value ?? base, place.path));
   const owners = useMemo(() => (decorated ? places.map(ownersAt) : []), [places, base]);
-  useEffect(() => {
-    if (focus) area.current.focus();
+  useLayoutEffect(() => {
+    if (!focus) return;
+    // a browser would start at the end, and a new object starts with its empty name
+    const start = isNew ? text.indexOf("''") + 1 : 0;
+    area.current.setSelectionRange(start, start);
+    area.current.focus();
+    setCaret(caretOf(area.current));
   }, [focus]);
 
   const suggest = asked => {
