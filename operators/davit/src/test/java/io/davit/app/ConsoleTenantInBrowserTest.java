@@ -118,7 +118,11 @@ class ConsoleTenantInBrowserTest extends ConsoleBrowserTestBase {
     @Test
     void createsADeploymentFromItsTemplate() {
         browser.navigateTo("create/deployments.apps?ns=shop");
-        browser.pasteInEditor("name: ''", "name: templated");
+        browser.awaitText("#field-help code", "metadata.name");
+        browser.press("templated");
+        assertThat(browser.executeScript("return document.querySelector('.editor').scrollTop")
+                        .asInt())
+                .isZero();
         browser.saveScreenshot("create-deployment");
         browser.pasteInEditor("selector: {}", "selector: {matchLabels: {app: templated}}");
         browser.pasteInEditor("  template:\n", "  template:\n    metadata: {labels: {app: templated}}\n");
@@ -139,6 +143,7 @@ class ConsoleTenantInBrowserTest extends ConsoleBrowserTestBase {
 
             browser.navigateTo("object/persistentvolumeclaims/shop/data");
             browser.awaitText(".verdict", "\"gold\" not found");
+            browser.awaitText(".facts", "StatusPendingStorage classgoldRequested1Gi");
             browser.checkAccessibility("tenant-claim");
 
             browser.navigateTo("object/pods/shop/unconfigured");

@@ -177,6 +177,7 @@ export const t = {
     status: 'Status',
   },
 
+  claim: { title: 'Storage', class: 'Storage class', requested: 'Requested', capacity: 'Capacity', accessModes: 'Access modes' },
   quota: { title: 'Limits', columns: ['Resource', 'Used', 'Limit', 'Share'], unknown: 'not counted yet', none: 'This quota sets no limits.' },
 
   why: {

@@ -71,7 +71,14 @@ function LatestEvent({ object, otherwise }) {
 function ofClaim(props) {
   const { spec, status } = props.object;
   const fallback = status?.phase === 'Pending' && html`<${LatestEvent} object=${props.object} otherwise=${t.why.unbound(spec.storageClassName)} />`;
-  return html`<${Why} topic="claim" folded fallback=${fallback} ...${props} />`;
+  return html`<${Why} topic="claim" folded fallback=${fallback} ...${props} />
+    <${Card} title=${t.claim.title}><${Facts} facts=${[
+      [t.summary.status, status?.phase && html`<${Badge} tone=${toneOf(status.phase)}>${status.phase}<//>`],
+      [t.claim.class, spec.storageClassName],
+      [t.claim.requested, spec.resources?.requests?.storage],
+      [t.claim.capacity, status?.capacity?.storage],
+      [t.claim.accessModes, spec.accessModes?.join(', ')],
+    ]} /><//>`;
 }
 
 function Quota({ object: { spec, status } }) {
