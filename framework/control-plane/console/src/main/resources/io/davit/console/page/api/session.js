@@ -168,7 +168,8 @@ export async function resume() {
       awaitsKey = false;
     }
     const state = await describe();
-    if (fresh && !state.signedIn && !state.local) {
+    // a key that has arrived since reloads the page, and a new session would replace its cookie
+    if (fresh && !key() && !state.signedIn && !state.local) {
       await signInAsIs().catch(() => session.set(state));
     } else if (state.signedIn) {
       await enter(state);
