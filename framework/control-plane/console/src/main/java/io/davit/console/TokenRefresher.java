@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the ID tokens of sessions valid, and has the provider confirm their accounts. A provider may accept each refresh token only once, so a request records its
- * attempt in the session first, and other requests on any server wait for the result.
+ * Keeps the ID tokens of sessions valid, and has the provider confirm their accounts. A provider may accept each
+ * refresh token only once, so a request records its attempt in the session first, and other requests on any server wait
+ * for the result.
  */
 final class TokenRefresher {
 

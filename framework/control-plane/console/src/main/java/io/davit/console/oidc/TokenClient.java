@@ -134,7 +134,10 @@ final class TokenClient {
                             .disableDefaults()
                             .addCustomConverter(new FormHttpMessageConverter())
                             .addCustomConverter(new OAuth2AccessTokenResponseHttpMessageConverter()))
-                    .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
+                    .defaultStatusHandler(
+                            HttpStatusCode::isError,
+                            (sent, response) -> new OAuth2ErrorResponseErrorHandler()
+                                    .handleError(sent.getURI(), sent.getMethod(), response))
                     .build());
         } catch (OAuth2AuthorizationException | RestClientException e) {
             throw toApiException(e);
