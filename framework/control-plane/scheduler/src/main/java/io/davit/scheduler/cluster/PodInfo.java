@@ -2,6 +2,7 @@ package io.davit.scheduler.cluster;
 
 import io.davit.scheduler.predicates.HostPort;
 import io.davit.scheduler.predicates.PodRequests;
+import io.davit.scheduler.predicates.PvcReference;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;

@@ -8,7 +8,7 @@ import io.davit.kubelet.fields.SupportedFields;
 import io.davit.kubelet.volumes.PvcMounts;
 import io.davit.operator.Events;
 import io.davit.operator.client.ClusterClient;
-import io.davit.scheduler.cluster.PvcReference;
+import io.davit.scheduler.predicates.PvcReference;
 import io.fabric8.kubernetes.api.model.HostPathVolumeSource;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeSpec;

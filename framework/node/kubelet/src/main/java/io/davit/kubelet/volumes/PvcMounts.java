@@ -6,7 +6,7 @@ import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.controller.Cluster;
-import io.davit.scheduler.cluster.PvcReference;
+import io.davit.scheduler.predicates.PvcReference;
 import io.davit.scheduler.predicates.PvcRules;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;

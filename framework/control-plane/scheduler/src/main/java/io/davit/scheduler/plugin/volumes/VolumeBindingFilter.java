@@ -2,11 +2,11 @@ package io.davit.scheduler.plugin.volumes;
 
 import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.PodInfo;
-import io.davit.scheduler.cluster.PvcReference;
 import io.davit.scheduler.plugin.FilterPlugin;
 import io.davit.scheduler.plugin.FilterPlugin.NodeCheck;
 import io.davit.scheduler.plugin.FilterPlugin.PreFilterRejection;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;
+import io.davit.scheduler.predicates.PvcReference;
 import io.davit.scheduler.predicates.PvcRules;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

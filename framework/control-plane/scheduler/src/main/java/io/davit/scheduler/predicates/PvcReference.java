@@ -1,4 +1,4 @@
-package io.davit.scheduler.cluster;
+package io.davit.scheduler.predicates;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
