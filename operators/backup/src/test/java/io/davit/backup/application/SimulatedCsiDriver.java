@@ -3,8 +3,9 @@ package io.davit.backup.application;
 import io.davit.await.Await;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The steps of a CSI driver and its snapshot controller, which a test takes one at a time. */
@@ -141,31 +141,25 @@ record SimulatedCsiDriver(Workload workload) {
     }
 
     /**
-     * Provisions a clone whose only file has this content. Only a pod can write to a simulated volume, so the PV's node
-     * affinity holds back scheduled pods until that is done.
+     * Provisions a clone whose only file has this content. Only a pod can write to a simulated volume, so the PV is
+     * bound to a PVC of the driver's until that is done.
      */
     void provisionClone(PersistentVolumeClaim clone, String content) {
-        String name = clone.getMetadata().getName();
-        String node = Objects.requireNonNull(selectedNode(clone));
-        provisionVolume(
-                name,
-                "storageClassName: disks, accessModes: [ReadWriteOnce], nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: %s, operator: Exists}]}]}}"
-                        .formatted(name));
-        cluster().apply("""
-                apiVersion: v1
-                kind: Pod
-                metadata: {name: driver}
-                spec:
-                  nodeName: %s
-                  terminationGracePeriodSeconds: 0
-                  volumes: [{name: data, persistentVolumeClaim: {claimName: %s}}]
-                  containers: [{name: app, image: app, volumeMounts: [{name: data, mountPath: /data}]}]
-                """.formatted(node, name));
-        workload.awaitPod("driver");
+        String spec = "storageClassName: disks, accessModes: [ReadWriteOnce]";
+        String volume = cluster().namespace() + "-driver";
+        provisionVolume("driver", spec);
+        workload.createPvcAndStartPod("driver", "", spec + ", volumeName: " + volume);
         workload.exec("driver", "echo %s > /data/file".formatted(content));
-        client().pods().inNamespace(cluster().namespace()).withName("driver").delete();
-        client().resources(Node.class)
-                .withName(node)
-                .patch(MERGE_PATCH_CONTEXT, "{\"metadata\": {\"labels\": {\"%s\": \"\"}}}".formatted(name));
+        for (HasMetadata used :
+                List.of(cluster().get(Pod.class, "driver"), cluster().get(PersistentVolumeClaim.class, "driver"))) {
+            cluster().delete(used);
+            cluster().awaitDeleted(used);
+        }
+        client().persistentVolumes()
+                .withName(volume)
+                .patch(
+                        MERGE_PATCH_CONTEXT,
+                        "{\"spec\": {\"claimRef\": {\"name\": \"%s\", \"uid\": null}}}"
+                                .formatted(clone.getMetadata().getName()));
     }
 }
