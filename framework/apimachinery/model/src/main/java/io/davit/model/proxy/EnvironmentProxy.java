@@ -74,6 +74,14 @@ public final class EnvironmentProxy extends ProxySelector {
         return environmentVariable("HTTPS_PROXY").isPresent();
     }
 
+    /** Returns the URL of the target's proxy with its credentials and a port, for clients that ignore selectors. */
+    public Optional<String> proxyUrlFor(URI target) {
+        return isDirect(target)
+                ? Optional.empty()
+                : proxyForScheme(target.getScheme())
+                        .map(url -> "http://" + url.getRawAuthority() + (url.getPort() < 0 ? ":80" : ""));
+    }
+
     private Optional<URI> proxyForScheme(String scheme) {
         String name = scheme.toUpperCase(Locale.ROOT) + "_PROXY";
         return environmentVariable(name).map(value -> {

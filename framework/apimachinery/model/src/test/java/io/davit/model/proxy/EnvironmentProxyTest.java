@@ -38,6 +38,14 @@ class EnvironmentProxyTest {
     }
 
     @Test
+    void returnsTheProxyUrlWithItsCredentialsAndPortUnlessTheTargetIsExempt() {
+        var proxy = new EnvironmentProxy(Map.of("HTTPS_PROXY", "jane:a%40b@proxy.test", "NO_PROXY", "10.0.0.0/8"));
+
+        assertThat(proxy.proxyUrlFor(URI.create("https://eu.test:6443"))).contains("http://jane:a%40b@proxy.test:80");
+        assertThat(proxy.proxyUrlFor(URI.create("https://10.0.0.1:6443"))).isEmpty();
+    }
+
+    @Test
     void rejectsMalformedProxyUrlWithoutLeakingPassword() {
         var proxy = new EnvironmentProxy(Map.of("HTTPS_PROXY", "http://jane:top secret@proxy.test"));
 

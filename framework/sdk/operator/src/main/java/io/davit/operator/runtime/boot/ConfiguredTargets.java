@@ -1,10 +1,12 @@
 package io.davit.operator.runtime.boot;
 
+import io.davit.model.proxy.EnvironmentProxy;
 import io.davit.operator.runtime.apply.Location;
 import io.davit.operator.runtime.reconcile.placement.Target;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +33,7 @@ record ConfiguredTargets(TargetProperties properties, ConfigurableEnvironment en
                     requireSelectedIfTesting(name);
                     Config config = kubeconfig == null
                             ? serviceAccountConfig()
-                            : ClusterConfigs.fromKubeconfig(kubeconfig, cluster.context());
+                            : withEnvironmentProxy(ClusterConfigs.fromKubeconfig(kubeconfig, cluster.context()));
                     // The reconciliation is retried instead, which uses no worker meanwhile.
                     config.setRequestRetryBackoffLimit(1);
                     return clients.apply(config);
@@ -41,6 +43,19 @@ record ConfiguredTargets(TargetProperties properties, ConfigurableEnvironment en
                     return DigestUtils.md5DigestAsHex(read(
                             kubeconfig == null ? Path.of(Config.KUBERNETES_SERVICE_ACCOUNT_CA_CRT_PATH) : kubeconfig));
                 });
+    }
+
+    /** As with kubectl, a {@code proxy-url} in the kubeconfig takes precedence. */
+    private static Config withEnvironmentProxy(Config config) {
+        if (config.getHttpsProxy() == null) {
+            EnvironmentProxy.SYSTEM
+                    .proxyUrlFor(URI.create(config.getMasterUrl()))
+                    .ifPresent(proxy -> {
+                        config.setHttpProxy(proxy);
+                        config.setHttpsProxy(proxy);
+                    });
+        }
+        return config;
     }
 
     /** The application's files and variables may name a production cluster. */
