@@ -301,10 +301,16 @@ final class SafetyChecker {
 
     /** A task that requires a result which waits for guarded members cannot be polled until they have been disrupted. */
     private boolean waitsForProcedure(Step step) {
-        return results(step)
-                .filter(input -> input.cardinality() != Cardinality.OPTIONAL || input.requiresReady())
-                .map(input -> scenario.plan().step(input.stepName()))
-                .anyMatch(this::needsReadyMembers);
+        return results(step).anyMatch(input -> {
+            Step source = scenario.plan().step(input.stepName());
+            boolean required = input.cardinality() != Cardinality.OPTIONAL || input.requiresReady();
+            return (required || mayReturnNone(source)) && needsReadyMembers(source);
+        });
+    }
+
+    /** An empty {@code Optional} is a result of such a method, so it cannot stand for an unknown one. */
+    private static boolean mayReturnNone(Step step) {
+        return step.role() == Role.RELATED || step.resultShape().cardinality() == Cardinality.OPTIONAL;
     }
 
     private boolean needsReadyMembers(Step step) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.BeforeDisruption;
+import io.davit.operator.Derived;
 import io.davit.operator.Desired;
 import io.davit.operator.Disruption;
 import io.davit.operator.Operator;
@@ -20,6 +21,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -61,6 +63,12 @@ class SafetyCheckerTest {
 
         @Task
         void sign(Ship ship, ConfigMap charter);
+
+        @Derived
+        Optional<String> captain(Ship ship, @Ready List<Pod> members);
+
+        @Task
+        void salute(Ship ship, Optional<String> captain);
     }
 
     private final OperatorPlan plan = OperatorPlan.of(Crews.class);
@@ -173,9 +181,10 @@ class SafetyCheckerTest {
         assertThatThrownBy(this::check).hasMessageEndingWith("Pod a-0 was disrupted during the task " + task);
     }
 
-    @Test
-    void permitsARestartWithoutWhichTheInputOfAPollingTaskCannotBeRecreated() {
-        call(new Journal.Call(plan.step("sign"), 1, "", null), Journal.Outcome.WAITING);
+    @ParameterizedTest
+    @ValueSource(strings = {"sign", "salute"})
+    void permitsARestartWithoutWhichAPollingTaskHasNoInput(String task) {
+        call(new Journal.Call(plan.step(task), 1, "", null), Journal.Outcome.WAITING);
         delete(pod(0));
 
         assertThatNoException().isThrownBy(this::check);
