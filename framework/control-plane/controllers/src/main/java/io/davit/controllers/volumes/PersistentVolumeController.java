@@ -36,6 +36,7 @@ public final class PersistentVolumeController implements Controller {
     private static final String BIND_COMPLETED_ANNOTATION = "pv.kubernetes.io/bind-completed";
     private static final String PROVISIONER_ANNOTATION = "volume.kubernetes.io/storage-provisioner";
     private static final String BETA_PROVISIONER_ANNOTATION = "volume.beta.kubernetes.io/storage-provisioner";
+    private static final String PROVISIONED_BY_ANNOTATION = "pv.kubernetes.io/provisioned-by";
     private static final String SELECTED_NODE_ANNOTATION = "volume.kubernetes.io/selected-node";
     private static final String DEFAULT_CLASS_ANNOTATION = "storageclass.kubernetes.io/is-default-class";
     private static final String ANNOTATION_VALUE_YES = "yes";
@@ -139,6 +140,22 @@ public final class PersistentVolumeController implements Controller {
                         .withPhase(phase)
                         .endStatus()
                         .build());
+                if (phase.equals("Released")) {
+                    warnIfNotReclaimed(volume);
+                }
+            }
+        }
+
+        /** Only a provisioner deletes a volume, and nothing recycles one. */
+        private void warnIfNotReclaimed(PersistentVolume volume) {
+            String policy = volume.getSpec().getPersistentVolumeReclaimPolicy();
+            Map<String, String> annotations = volume.getMetadata().getAnnotations();
+            boolean provisioned = annotations != null && annotations.containsKey(PROVISIONED_BY_ANNOTATION);
+            if ("Recycle".equals(policy) || ("Delete".equals(policy) && !provisioned)) {
+                String message =
+                        "spec.persistentVolumeReclaimPolicy=%s is not supported for this volume; delete its data yourself"
+                                .formatted(policy);
+                cluster.events().from(EVENT_SOURCE).warning(volume, "VolumeFailed" + policy, message);
             }
         }
 

@@ -155,6 +155,19 @@ class PersistentVolumesTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"recycled, Recycle", "deleted, Delete"})
+    void releasedVolumeSaysThatItsReclaimPolicyHasNoEffect(String name, String policy) {
+        apply("""
+                {apiVersion: v1, kind: PersistentVolume, metadata: {name: %s},
+                 spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Mi}, hostPath: {path: /data},
+                   persistentVolumeReclaimPolicy: %s, claimRef: {namespace: default, name: gone, uid: gone}}}""".formatted(name, policy));
+
+        Await.atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(run("describe pv " + name))
+                        .contains("VolumeFailed" + policy, "persistentVolumeReclaimPolicy=" + policy));
+    }
+
     @Test
     void readWriteOncePodAdmitsOnePodAtATime() {
         createPvc("exclusive", "ReadWriteOncePod", "storageClassName: kept");
