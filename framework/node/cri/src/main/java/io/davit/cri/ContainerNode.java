@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -138,6 +139,8 @@ public final class ContainerNode implements Controller {
             if (!started) {
                 started = true;
                 runtime.startWatching();
+                // Otherwise a restart would report a working node as not ready, and its pods would lose their traffic.
+                network.reconcile();
             }
             Optional<Node> localNode = nodeCache.get(new Key(null, settings.name()));
             Optional<String> problem = statusReporter.syncNodeStatus(localNode, cluster.now());
@@ -175,6 +178,7 @@ public final class ContainerNode implements Controller {
         private synchronized void deleteVolumeDirectory(Path volume) {
             try {
                 Mounts.unmountAndDelete(volume);
+                Files.deleteIfExists(nodeContext.directory().usageMarker(volume));
             } catch (IOException | UncheckedIOException e) {
                 LOG.warn("The released volume {} was not deleted: {}", volume, e.toString());
             }

@@ -159,7 +159,10 @@ public final class NodeCommand implements Runnable {
                             defaultValue = DEFAULT_DATA_DIRECTORY)
                     Path data,
             @Mixin RuntimeEndpointOption endpoint,
-            @Option(names = "--delete-volumes", description = "Also deletes the data of PersistentVolumes.")
+            @Option(
+                            names = "--delete-volumes",
+                            description =
+                                    "Also deletes the data of provisioned PersistentVolumes, whatever their reclaim policy.")
                     boolean volumes,
             @Option(names = "--force", description = "Also removes pods whose data directory no longer exists.")
                     boolean force) {

@@ -373,6 +373,8 @@ class ContainersTest {
     @Test
     @Order(LATE_ORDER + 1)
     void enforcesNetworkPoliciesAcrossJoinedNodes() throws IOException {
+        String transitions = "{.status.conditions[*].lastTransitionTime}";
+        String readySince = getJsonPath("node/one", transitions);
         serverProcess.kill();
         String before = machine.sh("pgrep -f '^sleep 1000000$'").requireSuccess();
         serverProcess =
@@ -382,6 +384,9 @@ class ContainersTest {
         second.connectTo(machine);
         second.hideNftables();
         serverProcess.awaitLine("Node one is ready");
+        assertThat(getJsonPath("node/one", transitions))
+                .as("the node has stayed ready during the restart")
+                .isEqualTo(readySince);
         List<String> line = List.of(machine.runDavit("node", "token")
                 .requireSuccess()
                 .lines()

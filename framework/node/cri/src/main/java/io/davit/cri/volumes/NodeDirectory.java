@@ -27,6 +27,29 @@ public record NodeDirectory(Path root) {
         return root.resolve("volumes");
     }
 
+    /**
+     * Creates the directory of a provisioned PV at its first use, and never again, so that lost data does not pass for
+     * a new volume.
+     */
+    void createPersistentVolumeOnce(Path volume) throws IOException {
+        Path marker = usageMarker(volume);
+        if (!Files.exists(marker)) {
+            if (!Files.exists(volume)) {
+                Files.setAttribute(Files.createDirectories(volume), "unix:mode", 0777);
+            }
+            Files.createDirectories(marker);
+        } else if (!Files.exists(volume)) {
+            throw new NodeException(
+                    "the volume's directory %s is gone; restore it, or create it to start without the data"
+                            .formatted(volume));
+        }
+    }
+
+    /** Returns the entry that records that a pod has used a provisioned PV. It is kept apart from the data. */
+    public Path usageMarker(Path volume) {
+        return root.resolve("used-volumes").resolve(volume.getFileName());
+    }
+
     /** Returns the pods that have a directory. */
     public List<PodIdentity> listPodOwners() {
         if (!Files.isDirectory(podsDirectory())) {

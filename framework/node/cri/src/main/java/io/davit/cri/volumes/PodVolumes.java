@@ -223,8 +223,8 @@ public final class PodVolumes {
     }
 
     private Path prepareLocalPath(Path path) throws IOException {
-        if (nodeDirectory.persistentVolumesDirectory().equals(path.getParent()) && !Files.exists(path)) {
-            Files.setAttribute(Files.createDirectories(path), "unix:mode", 0777);
+        if (nodeDirectory.persistentVolumesDirectory().equals(path.getParent())) {
+            nodeDirectory.createPersistentVolumeOnce(path);
         }
         if (!Files.isDirectory(path)) {
             throw new NodeException("path \"" + path + "\" does not exist or is not a directory");
