@@ -20,7 +20,7 @@ class ConsoleTenantInBrowserTest extends ConsoleBrowserTestBase {
         apply("""
                 {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: caches.example.com},
                  spec: {group: example.com, scope: Namespaced, names: {kind: Cache, plural: caches}, versions: [
-                   {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {
+                   {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, description: A key-value store., properties: {
                      status: {type: object, x-kubernetes-preserve-unknown-fields: true},
                      spec: {type: object, required: [size, tier, clients], properties: {
                        size: {type: integer, description: The memory in gigabytes.},
@@ -52,6 +52,10 @@ class ConsoleTenantInBrowserTest extends ConsoleBrowserTestBase {
                  spec: {volumes: [{name: settings, configMap: {name: absent}}],
                         containers: [{name: app, image: app, volumeMounts: [{name: settings, mountPath: /etc/app}]}]}}
                 """);
+        apply("""
+                {apiVersion: v1, kind: Pod, metadata: {name: unbound, namespace: shop},
+                 spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}], containers: [{name: app, image: app}]}}
+                """);
         tom = createUser(directory, "tom", "edit");
     }
 
@@ -75,6 +79,7 @@ class ConsoleTenantInBrowserTest extends ConsoleBrowserTestBase {
         signedInWith(tom, () -> {
             browser.click(".sidebar a", "Caches");
             browser.click(".heading a", "Create");
+            browser.awaitText(".quiet", "A key-value store.");
             browser.pasteInEditor("name: ''", "name: sessions");
             assertThat(browser.innerText(".code pre"))
                     .contains(
@@ -144,12 +149,17 @@ class ConsoleTenantInBrowserTest extends ConsoleBrowserTestBase {
             browser.navigateTo("object/persistentvolumeclaims/shop/data");
             browser.awaitText(".verdict", "\"gold\" not found");
             browser.awaitText(".facts", "StatusPendingStorage classgoldRequested1Gi");
+            browser.awaitText(".card p", "Omit storageClassName");
             browser.checkAccessibility("tenant-claim");
 
             browser.navigateTo("object/pods/shop/unconfigured");
             browser.awaitText(".verdict", "\"absent\" not found");
             browser.awaitText(".sidebar a", "Pods");
             browser.checkAccessibility("tenant-pod");
+
+            browser.navigateTo("object/pods/shop/unbound");
+            browser.click(".card a", "PersistentVolumeClaim data");
+            browser.awaitText(".verdict", "\"gold\" not found");
         });
     }
 

@@ -177,7 +177,14 @@ export const t = {
     status: 'Status',
   },
 
-  claim: { title: 'Storage', class: 'Storage class', requested: 'Requested', capacity: 'Capacity', accessModes: 'Access modes' },
+  claim: {
+    title: 'Storage',
+    class: 'Storage class',
+    requested: 'Requested',
+    capacity: 'Capacity',
+    accessModes: 'Access modes',
+    changeClass: 'If the storage class is wrong, delete this PVC and create it again. Omit storageClassName to get the default class, or ask an administrator for the name.',
+  },
   quota: { title: 'Limits', columns: ['Resource', 'Used', 'Limit', 'Share'], unknown: 'not counted yet', none: 'This quota sets no limits.' },
 
   why: {
@@ -235,6 +242,7 @@ export const t = {
   },
 
   pod: {
+    claims: 'PersistentVolumeClaims',
     network: 'Network',
     ip: 'Pod IP',
     noIp: 'not assigned',
@@ -374,7 +382,8 @@ export const t = {
     invalid: 'This is not valid YAML. Check the indentation, and put a value in quotes if it starts with a symbol such as * or !.',
     notFinite: 'JSON has no .inf or .nan. Put the value in quotes.',
     notMergeable: 'The value of << must be a map, or a list of maps.',
-    noObject: 'The YAML must be a single object with metadata.',
+    noObject: 'The YAML must be an object with metadata.',
+    severalObjects: 'The YAML has several documents. Save one object at a time.',
     tooManyAliases: 'The aliases in the YAML expand to too much data.',
   },
 
@@ -449,7 +458,7 @@ export const t = {
     revision: revision => `#${revision}`,
     diff: more => (more ? `Diff (${counted(more, 'more field')})` : 'Diff'),
     before: 'Show the previous state',
-    none: 'No changes in the retained history.',
+    none: 'No changes to objects that you may read are in the retained history.',
     noneLately: 'No changes in the latest revisions.',
     older: 'Load older changes',
     people: 'Only changes by users',
@@ -460,7 +469,7 @@ export const t = {
     to: 'to',
     now: 'now',
     slider: 'Revision to compare with',
-    none: 'Nothing changed between these revisions.',
+    none: 'No object that you may read changed between these revisions.',
     cut: revision => `There are too many changes: objects that last changed up to revision ${revision} are omitted.`,
   },
 };

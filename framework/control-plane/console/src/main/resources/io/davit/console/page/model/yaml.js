@@ -19,6 +19,9 @@ function toInteger(text) {
   return Number.isSafeInteger(Number(value)) ? Number(value) : value;
 }
 
+/** Beyond 64 bits, decimal digits are a float, and others, such as a hexadecimal hash, are a string. */
+const isInteger = text => INTEGER.test(digitsOf(text)) && toInteger(text) >= -(2n ** 63n) && toInteger(text) < 2n ** 64n;
+
 function toFloat(text) {
   if (NOT_FINITE.test(text)) throw new Error(t.editor.notFinite);
   return Number(digitsOf(text));
@@ -29,7 +32,7 @@ const scalar = (type, options) => new Type(type.tag, { ...type.options, ...optio
 const SCALARS = [
   types.null,
   scalar(types.bool, { resolve: text => TRUE.test(text) || FALSE.test(text), construct: text => TRUE.test(text) }),
-  scalar(types.int, { resolve: text => INTEGER.test(digitsOf(text)), construct: toInteger, predicate: value => typeof value === 'bigint' || types.int.predicate(value) }),
+  scalar(types.int, { resolve: isInteger, construct: toInteger, predicate: value => typeof value === 'bigint' || types.int.predicate(value) }),
   scalar(types.float, { resolve: text => NOT_FINITE.test(text) || (FLOAT.test(digitsOf(text)) && Number.isFinite(Number(digitsOf(text)))), construct: toFloat }),
 ];
 
@@ -69,7 +72,8 @@ function aliasLimit() {
 
 export function fromYaml(text) {
   const [value, ...others] = loadAll(text.replace(/^\uFEFF/, ''), { schema: SCHEMA, listener: aliasLimit() }).filter(document => document !== null).map(withMerges);
-  if (others.length || !isMap(value) || !isMap(value.metadata)) throw new Error(t.editor.noObject);
+  if (others.length) throw new Error(t.editor.severalObjects);
+  if (!isMap(value) || !isMap(value.metadata)) throw new Error(t.editor.noObject);
   return value;
 }
 

@@ -15,6 +15,13 @@ export function Network({ object: { spec, status = {} } }) {
   ]} /><//>`;
 }
 
+/** A PVC's summary says why it keeps its pod waiting. */
+export function Claims({ object: { metadata: { namespace }, spec } }) {
+  const names = (spec.volumes ?? []).flatMap(volume => volume.persistentVolumeClaim?.claimName ?? []);
+  return names.length > 0 && html`<${Card} title=${t.pod.claims}>
+    ${names.map(name => html`<p><${Reference} to=${{ kind: 'PersistentVolumeClaim', name }} namespace=${namespace} /></p>`)}<//>`;
+}
+
 /** References are shown as links and never resolved, so that no value of a Secret appears. */
 export function Environment({ object: { metadata: { namespace }, spec } }) {
   const source = (text, secret, configMap) =>

@@ -18,7 +18,7 @@ import { CronJob } from './cronjob.js';
 import { CustomResource } from './custom.js';
 import { useEvents } from './events.js';
 import { Ingress } from './ingress.js';
-import { Environment, Network, containersOf } from './pod.js';
+import { Claims, Environment, Network, containersOf } from './pod.js';
 import { Reconciles } from './reconciles.js';
 import { Secret } from './secret.js';
 import { OwnedPods, Pods, Rollout, requestsOf } from './workload.js';
@@ -78,7 +78,7 @@ function ofClaim(props) {
       [t.claim.requested, spec.resources?.requests?.storage],
       [t.claim.capacity, status?.capacity?.storage],
       [t.claim.accessModes, spec.accessModes?.join(', ')],
-    ]} /><//>`;
+    ]} />${status?.phase === 'Pending' && spec.storageClassName && html`<${Quiet}>${t.claim.changeClass}<//>`}<//>`;
 }
 
 function Quota({ object: { spec, status } }) {
@@ -130,6 +130,7 @@ function ofPod(props) {
     ${!spec.nodeName && html`<${Why} title=${t.why.scheduling} topic="schedule" fallback=${scheduled?.message} ...${props} />`}
     <${Containers} ...${props} />
     <${Network} ...${props} />
+    <${Claims} ...${props} />
     <${Environment} ...${props} />
     <${Usage} path=${`namespaces/${metadata.namespace}/pods/${metadata.name}`} limits=${requestsOf([props.object])} />
     ${spec.nodeName && html`<${Placement} ...${props} />`}`;
