@@ -72,7 +72,8 @@ public record RunOwnership(String cluster, List<Run> ownedRuns, List<Run> foreig
                     .withStatus("True")
                     .withReason("NotTakenOver")
                     .withMessage(("Retention ignores runs that this cluster is not known to have written (%d)."
-                                    + " If no other cluster needs them, set spec.takeover to {by: %s, from: %s}")
+                                    + " A copy of this cluster may still be writing them. If no other cluster needs them,"
+                                    + " let them expire by setting spec.takeover to {by: %s, from: %s}")
                             .formatted(runs, cluster, writers))
                     .build());
         }
