@@ -357,6 +357,12 @@ spec:
               stages:
                 description: Restores only a part of the stages, so that a later Restore can continue.
                 properties:
+                  coveredVolumes:
+                    description: The volumes that hold a database, such as volumes/shop/data, if its pod has several and the source of its dump names none. The dump is restored instead of their files.
+                    items:
+                      pattern: '\S'
+                      type: string
+                    type: array
                   deferredData:
                     description: Volumes and dumps that a later Restore brings back, such as volumes/shop/data or commands/shop/orders. They are not restored, and the workloads that need them are held.
                     items:

@@ -66,7 +66,12 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             @JsonPropertyDescription("What starts before the dumps, in addition to the prerequisites that their sources"
                     + " name and in the same format, such as deployments.apps/operators/postgres.")
             @Nullable
-            List<@NotBlank String> prerequisites) {}
+            List<@NotBlank String> prerequisites,
+
+            @JsonPropertyDescription("The volumes that hold a database, such as volumes/shop/data, if its pod has"
+                    + " several and the source of its dump names none. The dump is restored instead of their files.")
+            @Nullable
+            List<@NotBlank String> coveredVolumes) {}
 
     @ValidationRule(
             value = "!has(self.hooks) || !has(self.stages) || !has(self.stages.stopAfter)",

@@ -516,7 +516,8 @@ spec:
                 run,
                 record,
                 new RecoveryRequest(
-                        List.of(), List.of(), Map.of(), Map.of(), List.of(), List.of(), List.of(), false, List.of()));
+                        List.of(), List.of(), Map.of(), Map.of(), List.of(), List.of(), List.of(), List.of(), false,
+                        List.of()));
         Recovery recovery = new Recovery(api, run, scope, record, runner, new Recovery.Listener() {});
         RecoveryPlan plan = recovery.plan();
         return recovery.carryOut(overwrite ? plan.overwriting(plan.existingData()) : plan, null, Duration.ofMinutes(1));

@@ -148,11 +148,12 @@ public final class OperatorRestoreRunner implements RestoreRunner {
     }
 
     private boolean knowsStages(Restore.Stages stages) {
+        String newestField = stages.prerequisites() == null ? "stopAfter" : "prerequisites";
         return api.read("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/restores.davit.io", ObjectNode.class)
                 .path("spec")
                 .findPath("stages")
                 .path("properties")
-                .has(stages.prerequisites() == null ? "stopAfter" : "prerequisites");
+                .has(stages.coveredVolumes() == null ? newestField : "coveredVolumes");
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param statusOf the resources whose status is restored
  * @param reusedPvs the PVs of the lost cluster to attach, or {@code *}
  * @param prerequisites what the databases need in order to start, besides what their sources name
+ * @param coveredVolumes those that hold a database whose source names none
  * @param rehearsal whether the cluster that wrote the backup is still in use
  * @param sharingWorkloads those that may write to their inline volumes in a rehearsal
  */
@@ -32,6 +33,9 @@ public record RecoveryRequest(
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         List<String> prerequisites,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<String> coveredVolumes,
 
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rehearsal,
 
@@ -48,6 +52,7 @@ public record RecoveryRequest(
                 .imageRegistryMapping(registryMapping)
                 .statusOf(statusOf)
                 .prerequisites(prerequisites)
+                .coveredVolumes(coveredVolumes)
                 .reusePersistentVolumes(reusedPvs);
     }
 
@@ -71,6 +76,7 @@ public record RecoveryRequest(
                                 .filter(name -> !unmatched.contains(name))
                                 .toList()
                         : prerequisites,
+                coveredVolumes.isEmpty() ? earlier.coveredVolumes : coveredVolumes,
                 rehearsal,
                 sharingWorkloads);
     }

@@ -67,7 +67,7 @@ public final class RecoveryScope {
     public static RecoveryScope resolve(
             ClusterClient api, RunReader run, RecoveryRecord record, RecoveryRequest given) {
         RunId id = run.run().id();
-        Databases databases = Databases.of(run, given.prerequisites());
+        Databases databases = Databases.of(run, given.prerequisites(), given.coveredVolumes());
         RunNames names = RunNames.of(run, databases, api);
         reject(Stream.concat(
                         names.findMismatches(given.toSpec(id).build()).stream(),
@@ -86,8 +86,9 @@ public final class RecoveryScope {
                 run,
                 request,
                 request.prerequisites().equals(given.prerequisites())
+                                && request.coveredVolumes().equals(given.coveredVolumes())
                         ? databases
-                        : Databases.of(run, request.prerequisites()),
+                        : Databases.of(run, request.prerequisites(), request.coveredVolumes()),
                 names,
                 WorkloadTree.of(run, request.toSpec(id).build()).families());
         requireAmong(

@@ -26,6 +26,7 @@ public enum Advice {
         REGISTRY_MAPPING("imageRegistryMapping", "--map-registry", "--map-registry"),
         PATCHES("patches", "--patches", ""),
         REUSED_PVS("reusePersistentVolumes", "", "--reuse-pv"),
+        COVERED_VOLUMES("stages.coveredVolumes", "--covered-volume", "--covered-volume"),
         DEFERRED_DATA("stages.deferredData", "", ""),
         PREREQUISITES("stages.prerequisites", "--prerequisite", "--prerequisite");
 

@@ -104,7 +104,7 @@ public final class ClusterRestorer {
                 ScheduleSuspendingRunReader.wrapIfFromOtherCluster(run, api), restoreFilter, migration, clusterObjects);
         Map<String, Entry> data = dataEntries(run);
         Advice advice = Advice.of(restore);
-        Databases databases = Databases.of(run, restoreFilter.prerequisites());
+        Databases databases = Databases.of(run, restoreFilter.prerequisites(), restoreFilter.coveredVolumes());
         List<RunNames.Mismatch> mismatches =
                 RunNames.of(run, databases, clusterObjects).findMismatches(restore.getSpec());
         List<String> planWarnings = new ArrayList<>(UnmatchedFilters.check(restoreFilter, mismatches, advice));

@@ -52,6 +52,30 @@ public record Database(
         return claimNames(command).isEmpty() && coveredVolumes().size() > 1;
     }
 
+    /** Returns this database as if its source had named those of the volumes that its pods mount. */
+    Database covering(List<String> named) {
+        List<String> claimNames = coveredVolumes().stream()
+                .filter(volume -> named.contains(volume.toString()))
+                .map(DataPath::name)
+                .toList();
+        if (!hasAmbiguousVolumes() || claimNames.isEmpty()) {
+            return this;
+        }
+        Backup.Command decided = new Backup.Command(
+                command.name(),
+                command.namespace(),
+                command.podSelector(),
+                command.container(),
+                command.image(),
+                command.env(),
+                command.dump(),
+                command.restore(),
+                claimNames,
+                command.prerequisites(),
+                command.repeatable());
+        return new Database(dump, decided, objects, originalPvs, identified, owners, lacksPrerequisites);
+    }
+
     /** Returns whether a live PVC is bound to the PV that it had in the backup. */
     public boolean isOnOriginalPv(PersistentVolumeClaim pvc) {
         String pv = pvc.getSpec().getVolumeName();

@@ -7,6 +7,7 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.Prerequisites;
 import io.davit.backup.content.WorkloadResources;
 import io.davit.crds.backup.Backup;
+import io.davit.locations.BackupException;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -49,8 +50,12 @@ public final class Databases {
         this.prerequisites = prerequisitesOf(databases.values());
     }
 
-    /** @param addedPrerequisites those of all databases, besides the ones that their sources name */
-    public static Databases of(RunReader run, List<String> addedPrerequisites) {
+    /**
+     * @param addedPrerequisites those of all databases, besides the ones that their sources name
+     * @param coveredVolumes those that hold a database whose source names none
+     * @throws BackupException if one of those belongs to no database
+     */
+    public static Databases of(RunReader run, List<String> addedPrerequisites, List<String> coveredVolumes) {
         Map<DataPath, Database> databases = new LinkedHashMap<>();
         RunContents.dumps(run)
                 .forEach((dump, command) -> databases.put(
@@ -61,6 +66,18 @@ public final class Databases {
                                 command,
                                 !addedPrerequisites.isEmpty()
                                         || !Prerequisites.namedBy(command).isEmpty())));
+        List<String> candidates = databases.values().stream()
+                .flatMap(database -> database.coveredVolumes().stream())
+                .map(DataPath::toString)
+                .toList();
+        for (String volume : coveredVolumes) {
+            if (!candidates.contains(volume)) {
+                throw new BackupException(
+                        "VolumeNotFound",
+                        "no dump of the run can cover %s; the candidates are %s".formatted(volume, candidates));
+            }
+        }
+        databases.replaceAll((_, database) -> database.covering(coveredVolumes));
         return new Databases(databases, addedPrerequisites, SingletonSupplier.of(() -> OperatorCandidates.of(run)));
     }
 

@@ -32,7 +32,7 @@ public final class DumpOverlaps {
                 continue;
             }
             if (database.hasAmbiguousVolumes()) {
-                requireChoice(database, filter, advice);
+                throw choiceRequired(database, advice);
             } else if (!filter.overwrites(dump) && files.stream().allMatch(filter::overwrites)) {
                 leftOut.put(dump, "%s is not restored, because its database comes from %s".formatted(dump, files));
             } else {
@@ -45,19 +45,15 @@ public final class DumpOverlaps {
         return leftOut;
     }
 
-    private static void requireChoice(Database database, RestoreFilter filter, Advice advice) {
-        List<DataPath> volumes = database.coveredVolumes();
-        if (volumes.stream()
-                .map(DataPath::toString)
-                .noneMatch(filter.resourceFilter().excluded()::contains)) {
-            throw new BackupException(
-                    "Ambiguous",
-                    "%s must not be loaded on top of its database's files, and the run does not record which of %s have those. Nothing was changed: name them in %s, or restore only the files with %s"
-                            .formatted(
-                                    database.dump(),
-                                    volumes,
-                                    advice.nameOf(Advice.Setting.EXCLUDED),
-                                    advice.toExclude(database.dump())));
-        }
+    /** An exclusion is no answer, because a volume may be excluded for another reason. */
+    private static BackupException choiceRequired(Database database, Advice advice) {
+        return new BackupException(
+                "Ambiguous",
+                "%s must not be loaded on top of its database's files, and the run does not record which of %s have those. Nothing was changed: name them in %s, or restore only the files with %s"
+                        .formatted(
+                                database.dump(),
+                                database.coveredVolumes(),
+                                advice.nameOf(Advice.Setting.COVERED_VOLUMES),
+                                advice.toExclude(database.dump())));
     }
 }

@@ -65,7 +65,7 @@ record RestoreFilter(
                 Objects.requireNonNullElse(spec.conflictPolicies(), Map.of()),
                 Set.copyOf(Objects.requireNonNullElse(spec.statusOf(), List.of())),
                 Set.copyOf(Objects.requireNonNullElse(spec.reusePersistentVolumes(), List.of())),
-                Objects.requireNonNullElse(spec.stages(), new Restore.Stages(null, null, false, null)));
+                Objects.requireNonNullElse(spec.stages(), new Restore.Stages(null, null, false, null, null)));
     }
 
     /** Returns whether the user has asked for a PV, whatever has become of its disk. */
@@ -77,6 +77,10 @@ record RestoreFilter(
 
     List<String> prerequisites() {
         return Objects.requireNonNullElse(stages.prerequisites(), List.of());
+    }
+
+    List<String> coveredVolumes() {
+        return Objects.requireNonNullElse(stages.coveredVolumes(), List.of());
     }
 
     /** Returns a filter for only these resources, with the same exclusions. */

@@ -30,6 +30,7 @@ public final class RestoreSpecBuilder {
     private @Nullable List<String> reusedPvs;
     private Restore.@Nullable Stages stages;
     private List<String> prerequisites = List.of();
+    private List<String> coveredVolumes = List.of();
     private @Nullable Drill drill;
     private @Nullable Integer deadlineSeconds;
     private boolean dryRun;
@@ -81,12 +82,17 @@ public final class RestoreSpecBuilder {
      */
     public RestoreSpecBuilder stages(Restore.@Nullable Stage stopAfter, Collection<DataPath> deferred) {
         stages = new Restore.Stages(
-                stopAfter, deferred.stream().map(DataPath::toString).toList(), true, null);
+                stopAfter, deferred.stream().map(DataPath::toString).toList(), true, null, null);
         return this;
     }
 
     public RestoreSpecBuilder prerequisites(List<String> names) {
         prerequisites = names;
+        return this;
+    }
+
+    public RestoreSpecBuilder coveredVolumes(List<String> names) {
+        coveredVolumes = names;
         return this;
     }
 
@@ -153,10 +159,14 @@ public final class RestoreSpecBuilder {
     }
 
     private Restore.@Nullable Stages buildStages() {
-        Restore.Stages base = Objects.requireNonNullElse(stages, new Restore.Stages(null, null, false, null));
-        return prerequisites.isEmpty()
+        Restore.Stages base = Objects.requireNonNullElse(stages, new Restore.Stages(null, null, false, null, null));
+        return prerequisites.isEmpty() && coveredVolumes.isEmpty()
                 ? stages
                 : new Restore.Stages(
-                        base.stopAfter(), base.deferredData(), base.requireStoppedClients(), prerequisites);
+                        base.stopAfter(),
+                        base.deferredData(),
+                        base.requireStoppedClients(),
+                        prerequisites.isEmpty() ? null : prerequisites,
+                        coveredVolumes.isEmpty() ? null : coveredVolumes);
     }
 }

@@ -141,6 +141,14 @@ final class BackupRecoverCommand implements Callable<Integer> {
     private List<String> prerequisites = List.of();
 
     @Option(
+            names = "--covered-volume",
+            paramLabel = "NAMES",
+            split = ",",
+            description =
+                    "Restores a dump instead of the files of these volumes, such as volumes/shop/data, if the run does not record which hold its database.")
+    private List<String> coveredVolumes = List.of();
+
+    @Option(
             names = "--rehearsal",
             description =
                     "Rejects the cluster that wrote the backup, and leaves out what could write to its storage: BackupLocations, dumps of external databases, and workloads with inline volumes such as nfs and hostPath.")
@@ -349,6 +357,7 @@ final class BackupRecoverCommand implements Callable<Integer> {
                 statusOf.stream().distinct().toList(),
                 reusedPvs,
                 prerequisites,
+                coveredVolumes,
                 rehearsal,
                 sharingWorkloads);
     }

@@ -138,6 +138,14 @@ final class BackupRestoreCommand implements Callable<Integer> {
     private List<String> prerequisites = List.of();
 
     @Option(
+            names = "--covered-volume",
+            paramLabel = "NAMES",
+            split = ",",
+            description =
+                    "Restores a dump instead of the files of these volumes, such as volumes/shop/data, if the run does not record which hold its database.")
+    private List<String> coveredVolumes = List.of();
+
+    @Option(
             names = "--conflicts",
             paramLabel = "POLICY",
             defaultValue = "Skip",
@@ -197,6 +205,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
                     "--resources",
                     "--exclude",
                     "--prerequisite",
+                    "--covered-volume",
                     "--dry-run");
         }
         if (volume != null) {
@@ -318,7 +327,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 null,
                 null,
                 null,
-                new Restore.Stages(null, null, false, prerequisites),
+                new Restore.Stages(null, null, false, prerequisites, coveredVolumes),
                 null);
     }
 

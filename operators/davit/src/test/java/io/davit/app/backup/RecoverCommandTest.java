@@ -181,11 +181,18 @@ class RecoverCommandTest {
                 .contains("claimNames", "[db, uploads]");
         assertThat(cluster.restore("several", "backup: several").failure())
                 .asString()
-                .contains("Ambiguous", "excludedResources");
+                .contains("Ambiguous", "stages.coveredVolumes");
+        assertThat(run("recover several --yes --exclude volumes/several/uploads", 1)
+                        .text())
+                .as("an exclusion does not say where the database is")
+                .contains("--covered-volume");
+        assertThat(run("recover several --yes --covered-volume volumes/several/bd", 1)
+                        .text())
+                .contains("no dump of the run can cover volumes/several/bd");
         assertThat(run("recover several --yes", 1).text()).contains("[volumes/several/db, volumes/several/uploads]");
         assertThat(cluster.replicas("several", "db")).isZero();
 
-        run("recover several --yes --exclude volumes/several/db", 0);
+        run("recover several --yes --covered-volume volumes/several/db", 0);
         assertThat(cluster.exec("several", "db", "cat /data/rows /uploads/file").lines())
                 .containsExactly("old", "photo");
     }
