@@ -42,7 +42,11 @@ public record Procedures(
         foreign.keySet().removeAll(rosters.read(resource.get()).requests().keySet());
         resource.wrote(rosters.write(resource.get(), roster));
         foreign.keySet()
-                .forEach(request -> reportIgnored(resource.get(), request, before, "predates this resource's members"));
+                .forEach(request -> reportIgnored(
+                        resource.get(),
+                        request,
+                        before,
+                        "may be older than a restore or a replacement of this resource"));
         before.repeated()
                 .forEach(request -> reportIgnored(resource.get(), request, before, "has had this value before"));
     }
