@@ -314,8 +314,8 @@
   faulty: ""
 - name: unavailable-target-is-empty
   file: reconcile/placement/Pruners
-  correct: "failure.report().withProblems(List.of(failure.problem().withMessage(message)))"
-  faulty: "Report.EMPTY"
+  correct: "failures.accept(Failure.of(resource, DELETION, e).report());"
+  faulty: "failures.accept(Report.EMPTY);"
 - name: label-in-target-is-proof
   file: reconcile/placement/TargetSession
   correct: "!metadata().isTrusted(object, resource)"
