@@ -62,7 +62,8 @@ class ServerPropertiesTest {
                     DavitServer server = context.getBean(DavitServer.class);
                     assertThat(createSecret(server, corporate.authority(), "api.example.com"))
                             .isEqualTo(201);
-                    assertThat(server.kubeconfig().text()).contains("\n    tls-server-name: \"kubernetes.default.svc\"\n");
+                    assertThat(server.kubeconfig().text())
+                            .contains("\n    tls-server-name: \"kubernetes.default.svc\"\n");
                     assertThat(createSecret(server)).isEqualTo(201);
 
                     Keyring renewed = newKeyring();
