@@ -47,8 +47,8 @@ public final class LocalVolumeProvisioner implements Controller {
     private static final String STORAGE_RESOURCE = "storage";
     private static final Key STORAGE_CLASS_KEY = new Key(null, STORAGE_CLASS_NAME);
 
-    /** Events expire after an hour, so a refusal is repeated. */
-    private static final Duration REFUSAL_INTERVAL = Duration.ofMinutes(10);
+    /** Events expire after an hour, so the Warning is repeated. */
+    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(10);
 
     private final String provisionerName;
 
@@ -95,7 +95,7 @@ public final class LocalVolumeProvisioner implements Controller {
                         .ifPresent(pvc -> expand(cluster, pvc, volumes));
                 return pvcs.get(key)
                         .flatMap(pvc -> findClassToProvision(pvc, classes)
-                                .map(storageClass -> provisionOrRefuse(cluster, pvc, storageClass)))
+                                .map(storageClass -> provisionOrReject(cluster, pvc, storageClass)))
                         .orElse(Result.done());
             }
             if (key.equals(STORAGE_CLASS_KEY) && classes.all().isEmpty()) {
@@ -126,8 +126,8 @@ public final class LocalVolumeProvisioner implements Controller {
                 .filter(storageClass -> provisionerName.equals(storageClass.getProvisioner()));
     }
 
-    /** The simulated provisioner stands in for any storage driver, so it refuses nothing. */
-    private Result provisionOrRefuse(Cluster cluster, PersistentVolumeClaim pvc, StorageClass storageClass) {
+    /** The simulated provisioner stands in for any storage driver, so it rejects nothing. */
+    private Result provisionOrReject(Cluster cluster, PersistentVolumeClaim pvc, StorageClass storageClass) {
         List<String> unsupported = isForRealNodes() ? findUnsupportedFields(pvc, storageClass) : List.of();
         if (unsupported.isEmpty()) {
             provision(cluster, pvc, storageClass);
@@ -136,7 +136,7 @@ public final class LocalVolumeProvisioner implements Controller {
         String message = "%s does not support %s. Use another StorageClass, or create the PersistentVolume yourself."
                 .formatted(provisionerName, String.join(", ", unsupported));
         cluster.events().from(provisionerName).warning(pvc, "ProvisioningFailed", message);
-        return Result.requeueAfter(REFUSAL_INTERVAL);
+        return Result.requeueAfter(WARNING_INTERVAL);
     }
 
     private static List<String> findUnsupportedFields(PersistentVolumeClaim pvc, StorageClass storageClass) {

@@ -130,8 +130,8 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
 
     /**
      * Cancels the watch and starts again with a new list. The future completes when that list has been delivered, and
-     * never if this method is called again before. A cache that has never synced has no readers yet, so nobody waits
-     * for it.
+     * never if this method is called again before. A cache that has never synced has no readers yet, so no caller
+     * waits for it.
      */
     synchronized CompletableFuture<Void> relist() {
         if (watchThread == null) {
