@@ -163,7 +163,7 @@ final class SimulatedProcess implements AutoCloseable {
                 DependentResourceFactory.DEFAULT,
                 JosdkCustomizers.NONE,
                 faults::call,
-                new ObjectSettings(HomeCluster.DEFAULT, List.of(remote), null));
+                new ObjectSettings(HomeCluster.DEFAULT, () -> List.of(remote), null));
         Supplier<OperatorCluster> connect = () -> new OperatorCluster(
                 "default",
                 newClient(config, clients),

@@ -79,7 +79,7 @@ final class TargetComparison {
                             config,
                             PLACED,
                             new PlacedParcels(),
-                            new ObjectSettings(HomeCluster.DEFAULT, List.of(target), null))) {
+                            new ObjectSettings(HomeCluster.DEFAULT, () -> List.of(target), null))) {
                 double[] inTarget = new double[ROUNDS];
                 double[] atHome = new double[ROUNDS];
                 for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {

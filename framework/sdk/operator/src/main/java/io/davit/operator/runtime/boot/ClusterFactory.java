@@ -104,7 +104,7 @@ record ClusterFactory(
                 ? settings
                 : new ObjectSettings(
                         new HomeCluster(cluster),
-                        settings.targets().stream()
+                        () -> settings.targets().get().stream()
                                 .map(target -> target.usedFrom(cluster))
                                 .toList(),
                         settings.commonMetadata());

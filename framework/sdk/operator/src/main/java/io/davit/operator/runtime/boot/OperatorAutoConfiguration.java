@@ -311,6 +311,8 @@ public final class OperatorAutoConfiguration {
         operators.keySet().stream()
                 .filter(OperatorAutoConfiguration::reportsStatus)
                 .forEach(plan -> scheme.addReportedStatus(plan.resource()));
+        TargetSource targetSource = beans.getBeanProvider(TargetSource.class)
+                .getIfAvailable(() -> new ConfiguredTargets(targets, environment));
         return new ClusterFactory(
                 properties,
                 namespaces,
@@ -334,9 +336,7 @@ public final class OperatorAutoConfiguration {
                         externalCalls.getIfAvailable(() -> ExternalCallInterceptor.NONE),
                         new ObjectSettings(
                                 HomeCluster.DEFAULT,
-                                beans.getBeanProvider(TargetSource.class)
-                                        .getIfAvailable(() -> new ConfiguredTargets(targets, environment))
-                                        .targets(clients::createClient),
+                                () -> targetSource.targets(clients::createClient),
                                 beans.getBeanProvider(CommonMetadata.class).getIfAvailable())),
                 beans.getBeanProvider(OwnServer.class).stream().findFirst(),
                 environment.getProperty("spring.application.name", "operator"));

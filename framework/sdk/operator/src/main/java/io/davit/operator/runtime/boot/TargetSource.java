@@ -10,6 +10,11 @@ import java.util.function.Function;
 @FunctionalInterface
 public interface TargetSource {
 
-    /** @param clients creates a client with the application's interceptors and metrics */
+    /**
+     * Returns the targets as they are now. It is called repeatedly, and must not connect to them. A target with a known name
+     * keeps its connection while its location and its {@link Target#configVersion} stay the same.
+     *
+     * @param clients creates a client with the application's interceptors and metrics
+     */
     List<Target> targets(Function<Config, KubernetesClient> clients);
 }

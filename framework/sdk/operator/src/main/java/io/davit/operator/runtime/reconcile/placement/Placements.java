@@ -164,7 +164,7 @@ public record Placements(
 
     /** Returns the session of the cluster that has this target's name now. */
     TargetSession sessionOf(String target, HasMetadata resource) {
-        TargetConnection connection = connections.require(target);
+        TargetConnection connection = connections.require(target, Key.of(resource));
         connection.requireNamespaceOf(Key.of(resource));
         return switch (connection.availabilityFor(Key.of(resource))) {
             case Availability.Available(TargetSession session) -> session;

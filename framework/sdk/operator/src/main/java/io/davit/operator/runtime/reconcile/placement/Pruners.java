@@ -123,7 +123,7 @@ public record Pruners(Placements placements) {
         }
         placements
                 .connections()
-                .require(session.placement().target())
+                .require(session.placement().target(), Key.of(owner))
                 .unknownObjects()
                 .update(Key.of(owner), session.metadata(), unknown);
         return new Dependents(pruner, own);

@@ -3,7 +3,10 @@ package io.davit.operator.runtime.reconcile.placement;
 import io.davit.model.internal.ExponentialBackoff;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Causes;
+import io.davit.operator.runtime.metrics.Gauges;
+import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.Platform;
+import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +34,14 @@ final class TargetConnection implements AutoCloseable {
     /** What the resources have been told. */
     private record Status(Availability availability, List<String> forbiddenNamespaces) {}
 
-    private final Target target;
     private final TargetRuntime runtime;
     private final Platform platform;
     private final UnknownObjects unknownObjects;
     private final Set<Key> users = ConcurrentHashMap.newKeySet();
 
+    private volatile Target target;
+    private volatile BiConsumer<Key, String> enqueue = (resource, reason) -> {};
+    private volatile @Nullable Gauges gauges;
     private volatile @Nullable TargetSession session;
     private volatile Availability withoutSession = Availability.CONNECTING;
     private volatile Status published = new Status(Availability.CONNECTING, List.of());
@@ -59,6 +64,38 @@ final class TargetConnection implements AutoCloseable {
         return unknownObjects;
     }
 
+    void registerMeters(Telemetry telemetry) {
+        Gauges registered = new Gauges(telemetry);
+        Tags tags = Tags.of("controller", runtime.plan().name(), "target", name());
+        registered.register(
+                "davit.operator.target.available",
+                "Whether the operator's caches of a target are current",
+                tags,
+                this,
+                each -> each.availability() instanceof Availability.Available ? 1 : 0);
+        registered.register(
+                "davit.operator.target.unknown.objects",
+                "The number of objects in a target whose resource is unknown",
+                tags,
+                unknownObjects,
+                UnknownObjects::count);
+        gauges = registered;
+    }
+
+    /** Takes the target's current settings. Other namespaces need other caches, and so a new session. */
+    void update(Target current) {
+        boolean changed = !current.location().equals(target.location());
+        target = current;
+        if (changed) {
+            wakeUp();
+            enqueueUsers("the target " + name() + " has changed");
+        }
+    }
+
+    void enqueueUsers(String reason) {
+        users.forEach(resource -> enqueue.accept(resource, reason));
+    }
+
     /** Returns the current session, whose caches may be incomplete. */
     Optional<TargetSession> session() {
         return Optional.ofNullable(session);
@@ -66,7 +103,11 @@ final class TargetConnection implements AutoCloseable {
 
     Availability availability() {
         TargetSession current = session;
-        return current == null ? withoutSession : current.availability();
+        return current == null || isOutdated(current) ? withoutSession : current.availability();
+    }
+
+    private boolean isOutdated(TargetSession opened) {
+        return !opened.location().equals(target.location());
     }
 
     /** Returns whether the objects of a resource are known, and enqueues the resource when that changes. */
@@ -83,9 +124,18 @@ final class TargetConnection implements AutoCloseable {
 
     /** @throws Stalled if the administrator has not given the resource's namespace a counterpart in the target */
     void requireNamespaceOf(Key resource) {
+        users.add(resource);
         if (runtime.staysInOwnNamespace()) {
-            target.location().requireAllowed(new Key(target.location().namespaceOf(resource), resource.name()));
+            target.location().requireAllowed(counterpartOf(resource));
         }
+    }
+
+    boolean hasNamespaceFor(Key resource) {
+        return !runtime.staysInOwnNamespace() || target.location().contains(counterpartOf(resource));
+    }
+
+    private Key counterpartOf(Key resource) {
+        return new Key(target.location().namespaceOf(resource), resource.name());
     }
 
     void forget(Key resource) {
@@ -104,18 +154,18 @@ final class TargetConnection implements AutoCloseable {
     }
 
     /** @param subscriber registers the listeners of each session's caches */
-    void start(Consumer<ClusterObjects> subscriber, BiConsumer<Key, String> enqueue) {
-        Consumer<String> enqueueUsers = reason -> users.forEach(resource -> enqueue.accept(resource, reason));
+    void start(Consumer<ClusterObjects> subscriber, BiConsumer<Key, String> queue) {
+        enqueue = queue;
         Thread started = platform.newThread(
                 Platform.ThreadType.VIRTUAL,
                 "target " + name() + " of " + runtime.plan().name(),
-                () -> run(subscriber, enqueueUsers));
+                () -> run(subscriber));
         thread = started;
         started.start();
     }
 
     /** The loss of a session is no failure yet. The target is unavailable if a new one cannot be opened. */
-    private void run(Consumer<ClusterObjects> subscriber, Consumer<String> enqueueUsers) {
+    private void run(Consumer<ClusterObjects> subscriber) {
         Duration delay = BACKOFF.initial();
         try {
             while (!closed) {
@@ -124,12 +174,12 @@ final class TargetConnection implements AutoCloseable {
                     try (TargetSession opened = TargetSession.open(target, runtime, this::wakeUp)) {
                         subscriber.accept(opened.objects());
                         delay = BACKOFF.initial();
-                        supervise(opened, configVersion, enqueueUsers);
+                        supervise(opened, configVersion);
                     }
                 } catch (RuntimeException e) {
                     withoutSession = new Availability.Unavailable(Causes.describe(e));
-                    publish(enqueueUsers);
-                    platform.sleep(delay);
+                    publish();
+                    awaitWakeUp(delay);
                     delay = BACKOFF.next(delay);
                 }
             }
@@ -139,17 +189,15 @@ final class TargetConnection implements AutoCloseable {
     }
 
     /** Returns when the session must be replaced. */
-    private void supervise(TargetSession opened, String configVersion, Consumer<String> enqueueUsers)
-            throws InterruptedException {
+    private void supervise(TargetSession opened, String configVersion) throws InterruptedException {
         session = opened;
         withoutSession = Availability.CONNECTING;
         try {
-            var unused = opened.start(enqueueUsers).thenRun(this::wakeUp);
+            var unused = opened.start(this::enqueueUsers).thenRun(this::wakeUp);
             long probedAt = platform.nanoTime();
-            while (!closed) {
-                platform.await(wakeUp, POLL_INTERVAL);
-                wakeUp = new CompletableFuture<>();
-                publish(enqueueUsers);
+            while (!closed && !isOutdated(opened)) {
+                awaitWakeUp(POLL_INTERVAL);
+                publish();
                 if (opened.isSuspect()
                         || !(published.availability() instanceof Availability.Available)
                         || platform.nanoTime() - probedAt >= PROBE_INTERVAL.toNanos()) {
@@ -167,6 +215,11 @@ final class TargetConnection implements AutoCloseable {
         }
     }
 
+    private void awaitWakeUp(Duration timeout) throws InterruptedException {
+        platform.await(wakeUp, timeout);
+        wakeUp = new CompletableFuture<>();
+    }
+
     private void wakeUp() {
         wakeUp.complete(null);
     }
@@ -180,7 +233,7 @@ final class TargetConnection implements AutoCloseable {
                         : List.of());
     }
 
-    private void publish(Consumer<String> enqueueUsers) {
+    private void publish() {
         Status current = status();
         if (current.equals(published) || closed) {
             return;
@@ -188,11 +241,11 @@ final class TargetConnection implements AutoCloseable {
         switch (current.availability()) {
             case Availability.Available ignored -> {
                 LOG.info("{} is watching the target {}", runtime.plan().name(), name());
-                enqueueUsers.accept("the target " + name() + " is available");
+                enqueueUsers("the target " + name() + " is available");
             }
             case Availability.Unavailable(String reason) -> {
                 LOG.warn("{} cannot use the target {}: {}", runtime.plan().name(), name(), reason);
-                enqueueUsers.accept("the target " + name() + " is unavailable");
+                enqueueUsers("the target " + name() + " is unavailable");
             }
             case Availability.Connecting ignored -> {}
         }
@@ -202,6 +255,9 @@ final class TargetConnection implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        if (gauges instanceof Gauges registered) {
+            registered.close();
+        }
         if (thread instanceof Thread running) {
             running.interrupt();
             try {

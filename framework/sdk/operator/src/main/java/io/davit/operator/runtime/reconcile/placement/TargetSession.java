@@ -102,6 +102,10 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
         return new Placement(location.name(), clusterId, location.installation(), location.namespacePrefix());
     }
 
+    Location.InTarget location() {
+        return location;
+    }
+
     ClusterObjects objects() {
         return objects;
     }
