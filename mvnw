@@ -1,6 +1,6 @@
 #!/bin/sh
 # Runs the pinned Maven version on JDK 25. The distribution is downloaded once into ~/.m2/wrapper, using the Maven on the PATH
-# or the Maven repository in MVNW_REPOURL.
+# or the Maven repository in MVNW_REPOURL. The standard wrapper uses a fixed URL, which a machine behind a mirror cannot reach.
 set -eu
 
 here=$(cd "$(dirname "$0")" && pwd)

@@ -37,6 +37,8 @@ import tools.jackson.databind.node.ObjectNode;
  * Checks manifests against API validation and admission policies. Policies see each object as it would be created:
  * validated, defaulted, and mutated by the mutating policies among the manifests. An object that cannot be checked
  * completely always has a finding that says so.
+ *
+ * <p>A check that gates a merge must not pass silently what it has never evaluated.
  */
 public final class ManifestCheck implements AutoCloseable {
 

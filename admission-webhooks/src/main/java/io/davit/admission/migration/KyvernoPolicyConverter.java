@@ -16,6 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Converts Kyverno's ValidatingPolicies and MutatingPolicies, and the rules of its ClusterPolicies and Policies.
  *
+ * <p>Rules are translated to standard CEL, so that there is no second engine to maintain. A construct whose behavior
+ * cannot be reproduced is rejected.
+ *
  * @see <a href="https://kyverno.io/docs/policy-types/">Policy Types</a>
  */
 final class KyvernoPolicyConverter {

@@ -22,7 +22,12 @@ import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** Sends requests to allowed hosts, with limits on their duration and on the size of responses. */
+/**
+ * Sends requests to allowed hosts, with limits on their duration and on the size of responses.
+ *
+ * <p>The allowed hosts and the limits also apply to every redirect and token request, which is why Davit reads
+ * registries itself.
+ */
 public final class RegistryTransport implements AutoCloseable {
 
     private static final int MAX_RESPONSE_BYTES = 1 << 20;

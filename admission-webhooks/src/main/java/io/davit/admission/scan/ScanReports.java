@@ -19,6 +19,9 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The results of one scan. All are counted, and a limited number of non-passing results are listed.
  *
+ * <p>Each replica scans by itself and keeps the results in memory. A stored report for each object can fill etcd, and
+ * an APIService would block discovery and the deletion of namespaces while the service is down.
+ *
  * @see <a href="https://github.com/kubernetes-sigs/wg-policy-prototypes/tree/master/policy-report">PolicyReport</a>
  */
 public final class ScanReports {

@@ -32,6 +32,9 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Implements {@code spec.verifyImages} as an ordinary validation, and an ordinary mutation that pins digests. Matching,
  * actions, exceptions and reports therefore work as for any policy.
+ *
+ * <p>Only the validation decides, so a skipped mutation admits nothing. A slow verification is reported as a violation
+ * before the webhook times out, because a timeout could admit the image.
  */
 record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
 

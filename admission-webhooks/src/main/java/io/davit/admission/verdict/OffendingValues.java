@@ -23,6 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>{@link PolicyObjects#OFFENDING_VALUES_ANNOTATION} has one expression for each validation. It yields rows whose cells
  * are values or lists of values, and a row stands for all their combinations. A null cell is a wildcard.
+ *
+ * <p>A message is a poor identity for a violation: one message covers every host path, and another changes with each
+ * image tag. Change a validation and its expression together.
  */
 final class OffendingValues {
 

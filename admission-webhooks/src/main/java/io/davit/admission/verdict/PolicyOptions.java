@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The annotations with which a policy selects behavior that the API server does not have.
  *
+ * <p>With annotations, a policy stays a valid ValidatingAdmissionPolicy. New fields or CEL functions would need a
+ * second validator beside that of the API server.
+ *
  * @param workloads the resources to whose pod templates the policy applies
  * @param comparesMessages whether a violation exists already only if its message is the same
  * @param signatures null unless the policy verifies images

@@ -24,7 +24,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Schedules the drills of a Backup as Restores, and summarizes their results. */
+/**
+ * Schedules the drills of a Backup as Restores, and summarizes their results.
+ *
+ * <p>A Restore already has retries, a deadline, an admission policy and protection from retention. Each is also a dry
+ * run, so a release that does not know drills creates nothing.
+ */
 final class Drills {
 
     private static final String SCHEDULED_TIME_ANNOTATION = "davit.io/drill-time";

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Recovers a cluster that has lost quorum, by writing new data directories for all members from a snapshot and the
  * subsequent changes. After a crash, it resumes with the same snapshot and the remaining members.
+ *
+ * <p>It never starts or stops etcd, because it cannot know what manages the members.
  */
 final class QuorumRecovery {
 

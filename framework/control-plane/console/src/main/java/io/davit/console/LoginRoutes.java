@@ -25,6 +25,9 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>The provider redirects the browser to the page, which then completes the login with a same-origin request. So the
  * cookie can stay {@code SameSite=Strict}, and the session key never appears in a URL.
+ *
+ * <p>Spring Security's {@code oauth2Login()} does not fit, because it keeps a login in a session that a cookie alone
+ * identifies, and {@code davit console} has no application context.
  */
 final class LoginRoutes {
 

@@ -16,6 +16,9 @@ import org.springframework.context.SmartLifecycle;
 /**
  * Opens the port after everything else has started, and closes it first. In between, it runs the operators for as long as this
  * replica's release is the installed one.
+ *
+ * <p>A stopping replica keeps serving for the shutdown delay, while it moves its connections and the installed release
+ * elsewhere. A {@code preStop} hook would move neither.
  */
 final class StandaloneLifecycle implements SmartLifecycle, AutoCloseable {
 

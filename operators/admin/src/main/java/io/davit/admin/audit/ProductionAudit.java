@@ -6,7 +6,12 @@ import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The results of running the production checklist against one cluster. The audit only lists objects. */
+/**
+ * The results of running the production checklist against one cluster. The audit only lists objects.
+ *
+ * <p>It never guesses, because users would then ignore it or wrongly trust it. A check that the objects cannot decide
+ * is a question. {@link SkewPolicy} and {@link SecurityChecks} need a review for each release of Kubernetes.
+ */
 public final class ProductionAudit {
 
     private record Category(String name, List<Check> checks) {}

@@ -29,6 +29,8 @@ import tools.jackson.databind.node.ObjectNode;
  * The credentials that all servers of a cluster share. They reach a joining server through a bootstrap token's Secret,
  * encrypted with a key that the cluster does not store.
  *
+ * <p>There is only one such Secret, so a new join command invalidates the previous one.
+ *
  * @param files the keyring's files
  * @param etcdEndpoints the etcd client URLs
  * @see <a href="https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/">kubeadm,

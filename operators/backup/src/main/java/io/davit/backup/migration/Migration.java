@@ -12,7 +12,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Applies the mappings and patches of a Restore, and records which of them match an object. Thread-safe. */
+/**
+ * Applies the mappings and patches of a Restore, and records which of them match an object. Thread-safe.
+ *
+ * <p>They are applied whenever an object is read from the run, so that every step of a restore sees the same object.
+ * Otherwise a resumed restore would take its own objects for conflicts. A patch cannot change an object's identity, so
+ * the admission policy's checks of the target namespaces still hold.
+ */
 public final class Migration {
 
     private final StorageClassMapping storageClassMapping;

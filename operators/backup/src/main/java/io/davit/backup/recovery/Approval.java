@@ -6,6 +6,8 @@ import io.davit.locations.BackupException;
  * The consent to one plan on one cluster. It is derived from them, so a dry run stores nothing. It guards against mistakes,
  * and is not a credential.
  *
+ * <p>It does not cover the contents of a volume, so writes between the dry run and the command are erased too.
+ *
  * @param cluster a digest of the cluster's identity and address
  * @param plan a digest of the run, the options, what is overwritten and stopped, and the number of earlier attempts
  */

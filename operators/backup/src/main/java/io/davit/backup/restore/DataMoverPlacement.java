@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * Gives a data mover the scheduling constraints of the workload whose volume it fills. As the first consumer of the PVC,
  * it decides in which zone, or on which node, that workload must run.
  *
+ * <p>An init container in the workload would be exact, but would change the restored objects, and need a webhook.
+ *
  * @see <a href="https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode">Volume binding mode</a>
  */
 final class DataMoverPlacement {

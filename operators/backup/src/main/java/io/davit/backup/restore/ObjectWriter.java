@@ -23,7 +23,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Restores individual objects according to the plan. */
+/**
+ * Restores individual objects according to the plan.
+ *
+ * <p>An object that differs is replaced with an update. Server-side apply would keep the fields that were added after
+ * the backup, and its field manager would conflict with the author's next apply.
+ */
 final class ObjectWriter {
 
     private static final Set<Integer> TRANSIENT_CODES = Set.of(-1, 0, 429, 500, 502, 503, 504);

@@ -8,7 +8,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Manages the background {@link WarmServer} process of a directory. */
+/**
+ * Manages the background {@link WarmServer} process of a directory.
+ *
+ * <p>Starting a JVM for each test suite takes about as long as starting kube-apiserver and etcd. In a running JVM, an
+ * API server starts in a tenth of that time.
+ */
 public final class Daemon {
 
     private static final String PID_FILE = ".server.process";

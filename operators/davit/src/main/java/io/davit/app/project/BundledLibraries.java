@@ -36,6 +36,8 @@ import org.xml.sax.SAXException;
  * Writes Davit's libraries as a Maven repository, for projects that use an unpublished version. They are the jars on this
  * application's class path, and those in its {@code /libraries} resources.
  *
+ * <p>A project that contains them also builds in CI, and for a user who has only the jar or the Debian package.
+ *
  * @see <a href="https://maven.apache.org/repositories/layout.html">Maven repository layout</a>
  */
 final class BundledLibraries {

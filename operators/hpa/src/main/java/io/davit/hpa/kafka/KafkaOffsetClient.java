@@ -11,7 +11,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The read-only requests for offsets, on behalf of an Autoscaler in a namespace. */
+/**
+ * The read-only requests for offsets, on behalf of an Autoscaler in a namespace.
+ *
+ * <p>Tenants choose the brokers, so the operator encodes these requests itself. Apache's client cannot check the
+ * addresses that brokers advertise, and allocates whatever length a response announces.
+ */
 record KafkaOffsetClient(BrokerPool brokerPool, String namespace, KafkaSecurity security) {
 
     static final long LATEST_TIMESTAMP = -1;

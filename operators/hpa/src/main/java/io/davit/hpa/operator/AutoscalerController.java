@@ -20,7 +20,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Evaluates each Autoscaler at its polling interval and whenever it changes, and scales its target. */
+/**
+ * Evaluates each Autoscaler at its polling interval and whenever it changes, and scales its target.
+ *
+ * <p>It writes the scale itself instead of feeding an HPA, because a cluster can have only one provider of
+ * {@code external.metrics.k8s.io}.
+ */
 @ControllerFor(Autoscaler.class)
 @RbacRule(
         apiGroups = "davit.io",

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * The history of an HPA, optionally persisted in an annotation of a few kilobytes at most. It is only ever written
  * together with the status.
  *
+ * <p>An annotation needs no further object, permission or cleanup, and {@code davit hpa explain} can read it.
+ *
  * @param load the load by {@linkplain LoadSeries#metricId metric}
  */
 public record HpaRecording(ScalingHistory history, Map<String, LoadSeries> load) {

@@ -10,6 +10,8 @@ import java.util.Set;
  *
  * <p>It is thrown wherever a request is rejected, and converted to a {@code Status} in one place, in the HTTP layer. It
  * has no stack trace, because it is addressed to clients.
+ *
+ * <p>It has a {@link Reason} instead of a subclass for each error, because errors are rarely caught.
  */
 public final class ApiException extends RuntimeException {
 

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The provider has no other service, and gives no trust: the JDK's own trust managers still reject such a certificate
  * unless their trust store has that very certificate.
+ *
+ * <p>Go accepts such a certificate, and cert-manager issues one for kubebuilder's scaffold. BouncyCastle rejects it as
+ * the JDK does.
  */
 @SuppressWarnings("serial") // It is never serialized.
 public final class EmptyNameProvider extends Provider {

@@ -17,6 +17,9 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The files of a Helm chart that are not templates, as the build has packaged them.
  *
+ * <p>A standalone application installs these files. Deriving them again at runtime would give it other permissions than
+ * it has in a cluster.
+ *
  * @param documents the YAML documents of each file, by its path in the chart
  */
 public record PackagedChart(String name, SortedMap<String, List<JsonNode>> documents) {

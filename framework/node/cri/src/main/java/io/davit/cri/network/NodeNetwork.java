@@ -55,6 +55,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reconciles the node's network with the cluster's objects. Rules and routes survive a stop of the agent, so Services
  * keep working.
+ *
+ * <p>The agent does the work of kube-proxy and of a network plugin, so that a node needs no further images. Pods are
+ * routed instead of bridged, so every packet passes the rules without {@code br_netfilter}. Each change rewrites all
+ * rules, which suits hundreds of Services.
  */
 public final class NodeNetwork implements AutoCloseable {
 

@@ -4,7 +4,11 @@ import io.davit.apiserver.request.RequestInfo;
 import io.davit.model.GroupResource;
 import java.util.Set;
 
-/** Identifies requests whose bodies contain secrets. Their bodies are never included in audit events. */
+/**
+ * Identifies requests whose bodies contain secrets. Their bodies are never included in audit events.
+ *
+ * <p>Unlike in kube-apiserver, this holds whatever the audit policy says, because a rule for Secrets is easy to forget.
+ */
 final class SensitiveRequests {
 
     private static final GroupResource SERVICE_ACCOUNTS_RESOURCE = new GroupResource("", "serviceaccounts");

@@ -6,7 +6,11 @@ import io.davit.storage.StoreException;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The server's health checks, named as in kube-apiserver. */
+/**
+ * The server's health checks, named as in kube-apiserver.
+ *
+ * <p>A component that Davit lacks has no check, because that check would always pass.
+ */
 public final class HealthChecks {
 
     private static final Supplier<String> ALWAYS_HEALTHY = () -> "";

@@ -18,6 +18,9 @@ import tools.jackson.databind.JsonNode;
  * Verifies that this server has the same CAs and service account keys as the other servers on the store. Otherwise only
  * some servers would authenticate a client. The others' keys are read from their Leases and from what {@link
  * ClusterAuthenticationTrust} published.
+ *
+ * <p>As with kubeadm, the keys are files, because anyone who can read the store or a snapshot could otherwise read
+ * them.
  */
 public final class SharedKeysCheck {
 

@@ -10,6 +10,9 @@ import io.davit.model.json.Json;
  * The options of a get request: a minimum or exact resourceVersion, or empty for any.
  *
  * <p>Supporting {@code resourceVersionMatch} on a get is a Davit extension. It has the same meaning as on a list.
+ *
+ * <p>The extension lets {@code davit history} read an object's previous state without an endpoint of its own. The
+ * OpenAPI documents omit it, because they are compared with those of Kubernetes.
  */
 public record GetOptions(String resourceVersion, String resourceVersionMatch) {
 

@@ -20,6 +20,8 @@ import reactor.core.publisher.Mono;
  *
  * <p>One chain applies to all requests, so its filters are resolved once. Spring Security's per-request chain matching
  * and Spring's exchange adapter would together cost more than serving a GET.
+ *
+ * <p>{@code WebFilter} beans therefore do not see API requests. Add a filter to the security chain instead.
  */
 public final class SecuredHandler implements HttpHandler {
 

@@ -46,6 +46,8 @@ import reactor.core.scheduler.Schedulers;
  * A few small changes are sent from the connection's event loop, which saves two thread handoffs; all other frames are
  * encoded on separate threads.
  *
+ * <p>BoringSSL, io_uring and bypassing the HTTP encoder each save 10% or less, and are not used.
+ *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes">Efficient
  *     detection of changes</a>
  */

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends requests over pooled connections. The calling thread does the I/O, which avoids waking an event loop and then
  * the caller for each request.
+ *
+ * <p>It uses Apache HttpCore alone. Apache HttpClient needs a fifth more CPU time per call, and Spring Boot would
+ * select it for the {@code RestClient} of each application that embeds the server.
  */
 final class ConnectionPool implements AutoCloseable {
 

@@ -7,7 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Computes a unified diff of two strings, with three lines of context and no file names. */
+/**
+ * Computes a unified diff of two strings, with three lines of context and no file names.
+ *
+ * <p>It reproduces the diffs in kube-apiserver's messages, and limits its work, because a client chooses the input. The
+ * time that java-diff-utils takes grows with the square of the number of changes.
+ */
 final class LineDiff {
 
     /*

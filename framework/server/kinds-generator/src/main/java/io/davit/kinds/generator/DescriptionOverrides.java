@@ -10,6 +10,9 @@ import tools.jackson.databind.JsonNode;
 /**
  * Applies the overlay file {@code descriptions.yaml}, which corrects descriptions whose wording or line breaks differ
  * between the published libraries and the API.
+ *
+ * <p>Users and tools know Kubernetes' own descriptions, so the overlay supplies only what the libraries lack. For a new
+ * version of Kubernetes, compare it with kube-apiserver's documents, and remove the redundant entries.
  */
 final class DescriptionOverrides {
 

@@ -27,6 +27,9 @@ import tools.jackson.databind.node.ObjectNode;
  * Converts objects by sending a {@code ConversionReview} to a webhook. The webhook may not change metadata other than
  * labels and annotations. An invalid response causes an internal error that describes the problem.
  *
+ * <p>Lists and watches fail with that error too. kube-apiserver responds with a 429 that does not mention the webhook,
+ * so its clients retry without ever learning the cause.
+ *
  * @see <a
  *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#webhook-request-and-response">ConversionReview</a>
  */

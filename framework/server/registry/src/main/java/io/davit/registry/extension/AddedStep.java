@@ -10,7 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Adapts an application's {@link AdmissionStep} to an admission plugin. */
+/**
+ * Adapts an application's {@link AdmissionStep} to an admission plugin.
+ *
+ * <p>The step is called once for each served version. It does not declare the version that it was written for, so a
+ * client could otherwise bypass it by choosing another.
+ */
 public final class AddedStep implements AdmissionPlugin {
 
     private final AdmissionStep step;

@@ -40,6 +40,8 @@ import tools.jackson.databind.node.ObjectNode;
  * trigger another check. The result is applied to the exact revision that was checked, so if several servers share a
  * store, the first one wins. Nothing is compiled while all policies are checked.
  *
+ * <p>Unlike in Kubernetes, it runs in the API server, because Davit's controllers have neither CEL nor the schemas.
+ *
  * @see <a
  *     href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/#type-checking">Type
  *     checking</a>

@@ -7,7 +7,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Compresses the objects that are written while a cache is large. */
+/**
+ * Compresses the objects that are written while a cache is large.
+ *
+ * <p>Uncompressed, 700,000 objects of 1.5 KB take 2.8 GB. Reading cold objects from the store instead would work only
+ * for the embedded store.
+ */
 final class CacheCompression {
 
     /** The total object size up to which nothing is compressed. */

@@ -15,6 +15,9 @@ import java.nio.file.StandardOpenOption;
  * <p>It is updated only after the data is on disk, so it is never ahead of the database. It needs no sync: it survives
  * a process crash, and after a power failure it is merely behind. A database that is behind the marker has lost
  * acknowledged writes. This detects corruption that looks like an incomplete last write, such as a truncated log.
+ *
+ * <p>RocksDB cannot detect that itself. It recycles its log files, which makes a sync twice as fast, so the tail of a
+ * log always looks corrupt, and recovery silently stops at the first invalid record.
  */
 final class DurabilityMarker implements AutoCloseable {
 

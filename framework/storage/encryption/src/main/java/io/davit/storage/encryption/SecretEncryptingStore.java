@@ -12,6 +12,9 @@ import javax.crypto.SecretKey;
 /**
  * Encrypts Secrets with one AES key. It lies below an {@link Encryption}, so any value that it did not write passes unchanged.
  * Checkpoints contain the encrypted values.
+ *
+ * <p>The store shares a database with the application, which is dumped and queried by people who have no access to the
+ * API.
  */
 public final class SecretEncryptingStore extends TransformingStore {
 

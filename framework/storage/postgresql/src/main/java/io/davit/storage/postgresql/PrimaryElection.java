@@ -5,7 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Chooses among several hosts. A former primary that has started again looks like any other, except for its timeline. */
+/**
+ * Chooses among several hosts. A former primary that has started again looks like any other, except for its timeline.
+ *
+ * <p>The JDBC driver would take the first host that accepts writes, which after a failover is the former primary as
+ * soon as its machine has rebooted.
+ */
 final class PrimaryElection {
 
     record Candidate(JdbcUrl url, ServerState state) {}

@@ -19,7 +19,12 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Detects runs that have disappeared or been damaged, by comparing a location with what it held before. */
+/**
+ * Detects runs that have disappeared or been damaged, by comparing a location with what it held before.
+ *
+ * <p>An emptied bucket looks like a new one, so the earlier count comes from the status. The location counts deliberate
+ * deletions, because the CLI deletes runs without a cluster.
+ */
 public final class LossDetector {
 
     public static final String ACKNOWLEDGE_ANNOTATION = "davit.io/acknowledge-loss";

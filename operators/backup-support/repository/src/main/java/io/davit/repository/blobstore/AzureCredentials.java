@@ -8,6 +8,9 @@ import java.util.Optional;
 /**
  * The ways to authenticate to Azure Blob Storage. A malformed value is an {@link IllegalArgumentException}, whose
  * message does not contain it.
+ *
+ * <p>Davit selects exactly one, because tenants choose a location's endpoint and Secret. The SDK's default chain would
+ * probe metadata servers, run programs, and silently fall back to the operator's own identity.
  */
 public sealed interface AzureCredentials {
 

@@ -27,7 +27,12 @@ import java.nio.file.Path;
 import javax.net.ssl.HttpsURLConnection;
 import tools.jackson.databind.JsonNode;
 
-/** Configures Google's client of the JSON API for a bucket. It uses the given credentials and never falls back to others. */
+/**
+ * Configures Google's client of the JSON API for a bucket. It uses the given credentials and never falls back to
+ * others.
+ *
+ * <p>The library {@code google-cloud-storage} would add gRPC transports, Conscrypt and OpenTelemetry.
+ */
 final class GcsClients {
 
     private GcsClients() {}

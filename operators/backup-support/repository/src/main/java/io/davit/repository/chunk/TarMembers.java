@@ -9,6 +9,9 @@ import java.util.stream.IntStream;
  *
  * <p>Headers are recognized by their magic value alone. A missed or false one affects only deduplication.
  *
+ * <p>A chunk holds over a hundred small files, so changing a few files changes most chunks. Only a new chunk is split
+ * again at these boundaries, because smaller chunks for all data would multiply the size of the index.
+ *
  * @see <a href="https://pubs.opengroup.org/onlinepubs/9799919799/utilities/pax.html">The ustar and pax formats</a>
  */
 public final class TarMembers {

@@ -1,4 +1,5 @@
-// The three-way merge of two concurrent edits of an object.
+// The three-way merge of two concurrent edits of an object. A JSON merge patch would replace the lists that someone else
+// has changed, and server-side apply cannot remove a field that another manager owns.
 import { essence, field, idOf, isMap, keyOf, same } from './changes.js';
 
 /** @typedef {{start: number, end: number, items: any[]}} Splice replaces the items of a list from `start` to before `end` */

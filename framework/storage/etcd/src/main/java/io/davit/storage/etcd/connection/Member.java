@@ -19,7 +19,13 @@ import java.util.Iterator;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The connection to one etcd member. It never retries a call: {@link Members} adds failover. */
+/**
+ * The connection to one etcd member. It never retries a call: {@link Members} adds failover.
+ *
+ * <p>It uses only jetcd's gRPC stubs. jetcd's client needs another version of Vert.x than the Kubernetes client, and
+ * decides by itself which calls to retry. A write whose outcome is unknown must never be retried, because the first
+ * attempt could be applied after the second.
+ */
 public record Member(URI url, ManagedChannel channel) {
 
     /** @throws StatusRuntimeException if the call fails or times out */
