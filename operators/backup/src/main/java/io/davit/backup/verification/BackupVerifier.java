@@ -35,7 +35,6 @@ import tools.jackson.databind.JsonNode;
  * remains usable.
  *
  * <p>Such objects do not fail the run, because the cluster holds them in that form, so every later run would fail too.
- * Objects are created as dry runs, since the scratch server would otherwise hold them all in the heap.
  */
 public final class BackupVerifier {
 

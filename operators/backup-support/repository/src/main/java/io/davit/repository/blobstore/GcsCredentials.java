@@ -5,12 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The ways to authenticate to Google Cloud Storage.
- *
- * <p>A tenant's Secret may hold only a service account key, because Google's other credential files can name files,
- * programs and URLs.
- */
+/** The ways to authenticate to Google Cloud Storage. */
 public sealed interface GcsCredentials {
 
     /**
