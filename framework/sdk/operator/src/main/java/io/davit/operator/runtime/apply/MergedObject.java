@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * <p>A foreign field is one that the manifest lacks and that the apply keeps: another client has set it, or the API
  * server has defaulted it. Those of the metadata and the status are not listed. All methods are pure.
  */
-final class MergedObject {
+public final class MergedObject {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Set<String> UNLISTED_FIELDS = Set.of("f:metadata", "f:status");
 
@@ -76,6 +77,24 @@ final class MergedObject {
         }
         this.owners = new Owners(ours, others);
         findForeignFields(FieldPath.ROOT, new Child("", live, manifest), owners, foreignFields);
+    }
+
+    /** Returns the predicted object, without managed fields and without the defaults of the fields that are released. */
+    public static ObjectNode predict(ObjectNode live, ObjectNode manifest, String manager) {
+        MergedObject merged = new MergedObject(live, manifest, manager);
+        return merged.without(
+                merged.foreignFields.stream().filter(merged::isInAtomicValue).collect(Collectors.toSet()));
+    }
+
+    /** An apply replaces a value as a whole, such as a {@code nodeSelector}, if nobody owns a part of it. */
+    private boolean isInAtomicValue(FieldPath field) {
+        Owners parent = owners;
+        for (String element : field.elements().subList(0, field.elements().size() - 1)) {
+            parent = parent.child(element);
+        }
+        return parent.ours().isObject()
+                && parent.ours().isEmpty()
+                && parent.elements().isEmpty();
     }
 
     /** Returns the outermost foreign fields. */

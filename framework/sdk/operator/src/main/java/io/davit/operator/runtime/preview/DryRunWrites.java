@@ -1,5 +1,7 @@
 package io.davit.operator.runtime.preview;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -7,14 +9,18 @@ import io.davit.operator.Waiting;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.WriteHandler;
+import io.davit.operator.runtime.apply.MergedObject;
 import io.davit.operator.runtime.preview.Finding.Type;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.URLDecoder;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 
 /**
@@ -34,6 +40,9 @@ public final class DryRunWrites implements WriteHandler {
     /** The result of the last dry run in a search for conflicting fields. */
     private final Map<String, ObjectNode> rehearsalsByPath = new LinkedHashMap<>();
 
+    /** The objects whose managed fields a planned write has changed, which no dry run of an apply takes into account. */
+    private final Set<String> transferredPaths = new HashSet<>();
+
     /** Above every real {@code resourceVersion}, so that no watch event supersedes a planned object. */
     private long lastSyntheticResourceVersion = Long.MAX_VALUE / 2;
 
@@ -48,6 +57,7 @@ public final class DryRunWrites implements WriteHandler {
                 .toList();
         plannedWritesByPath.clear();
         rehearsalsByPath.clear();
+        transferredPaths.clear();
         return findings;
     }
 
@@ -77,7 +87,12 @@ public final class DryRunWrites implements WriteHandler {
         ObjectNode next = before.deleted() || isInNotYetCreatedNamespace(patch)
                 ? patch.deepCopy()
                 : findRehearsal(path, patch)
-                        .orElseGet(() -> sendDryRun(method, requestUri, contentType, patch.deepCopy(), before));
+                        .orElseGet(() -> patch.has("kind") && transferredPaths.contains(path)
+                                ? simulateApply(path, requestUri, patch, before)
+                                : sendDryRun(method, requestUri, contentType, patch.deepCopy(), before));
+        if (patch.path("metadata").has("managedFields")) {
+            transferredPaths.add(path);
+        }
         ObjectNode metadata = next.withObjectProperty("metadata");
         if (!metadata.has("uid")) {
             metadata.put("uid", api.platform().randomUuid());
@@ -94,6 +109,28 @@ public final class DryRunWrites implements WriteHandler {
     /** The apply that removes conflicting fields depends on a change of the managed fields, so it has no dry run of its own. */
     private Optional<ObjectNode> findRehearsal(String path, ObjectNode patch) {
         return patch.has("kind") ? Optional.ofNullable(rehearsalsByPath.remove(path)) : Optional.empty();
+    }
+
+    /** Predicts which of the transferred fields an apply removes, and has the API server default and validate the result. */
+    private ObjectNode simulateApply(String path, String requestUri, ObjectNode manifest, PlannedWrite before) {
+        String manager = URLDecoder.decode(requestUri.replaceFirst(".*fieldManager=([^&]*).*", "$1"), UTF_8);
+        ObjectNode predicted = MergedObject.predict((ObjectNode) before.plannedObject(), manifest, manager);
+        ObjectNode patch = mergePatch(before.liveObject(), predicted);
+        patch.remove("status");
+        patch.withObjectProperty("metadata").remove(List.of("resourceVersion", "generation", "managedFields"));
+        ObjectNode next = send("PATCH", path + "?dryRun=All", "application/merge-patch+json", patch);
+        next.withObjectProperty("metadata")
+                .set("managedFields", before.plannedObject().at("/metadata/managedFields"));
+        return next;
+    }
+
+    /** Returns the JSON merge patch that turns one object into another. */
+    private static ObjectNode mergePatch(JsonNode from, ObjectNode to) {
+        ObjectNode patch = to.objectNode();
+        from.fieldNames().forEachRemaining(patch::putNull);
+        to.forEachEntry((name, value) ->
+                patch.set(name, value instanceof ObjectNode object ? mergePatch(from.path(name), object) : value));
+        return patch;
     }
 
     private ObjectNode sendDryRun(

@@ -4,6 +4,7 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.preview.Finding;
 import io.davit.operator.runtime.reconcile.disruption.MemberMemory;
 import io.davit.operator.runtime.reconcile.external.ExternalStates;
@@ -61,7 +62,17 @@ record PreviewReconciliation(
         };
     }
 
+    /** Starts over after an adoption, as a reconciliation does. The caches have the adopted object from then on. */
     private List<Finding> previewSteps(HasMetadata resource, Report adoptions) {
+        Optional<List<Finding>> findings;
+        do {
+            findings = attemptSteps(resource, adoptions);
+        } while (findings.isEmpty());
+        return findings.get();
+    }
+
+    /** Returns empty if a method has run without seeing an object that was then adopted. */
+    private Optional<List<Finding>> attemptSteps(HasMetadata resource, Report adoptions) {
         StepScope scope = new StepScope(resource, clock.instant(), step -> objects.previousResult(resource, step));
         ObjectSteps.Round round = objects.begin(new MemberMemory(), roster -> {}, RolloutPass.NONE);
         Observations observations = observer.begin(scope);
@@ -90,10 +101,13 @@ record PreviewReconciliation(
             }
             return Optional.empty();
         }));
+        if (report.conflict() instanceof StaleObjectException conflict && conflict.isCausedByAdoption()) {
+            return Optional.empty();
+        }
         findings.addAll(round.membership().preview(scope));
         report = report.and(observations.report()).and(objects.pruners().pruneEventually(resource, scope));
         findings.addAll(toFindings(objects.placements().nameTargets(report, scope)));
-        return findings;
+        return Optional.of(findings);
     }
 
     /** Nothing reads the resource after its preview. */
