@@ -93,6 +93,7 @@ public final class ExternalPlan {
     public boolean marksResources() {
         return !plan.selector().isEmpty()
                 && (plan.needsFinalizer()
+                        || !plan.formerFieldManagers().isEmpty()
                         || (plan.writesStandardConditions() && CustomResource.class.isAssignableFrom(plan.resource()))
                         || (!plan.releasesResourcesLeavingSelector()
                                 && plan.steps(Role.DESIRED).anyMatch(plan::hasOwnerReference)));

@@ -482,6 +482,7 @@ public final class ApiClient {
             }
             meta.setManagedFields(null); // first, because the digest serializes the object
             meta.recordAppliedDigest(appliedFields.computeDigest(object, managedFields, manager));
+            meta.recordOtherAppliers(AppliedFields.findOtherAppliers(managedFields, manager));
         }
         return object;
     }

@@ -39,12 +39,23 @@ final class AppliedFields {
         return fields == null ? 0 : Digest.compute(extract(mapper.valueToTree(object), fields));
     }
 
+    static List<String> findOtherAppliers(List<ManagedFieldsEntry> entries, String manager) {
+        return List.copyOf(entries.stream()
+                .filter(AppliedFields::isApplyOfObject)
+                .map(ManagedFieldsEntry::getManager)
+                .filter(name -> name != null && !name.equals(manager))
+                .toList());
+    }
+
+    private static boolean isApplyOfObject(ManagedFieldsEntry entry) {
+        return "Apply".equals(entry.getOperation())
+                && (entry.getSubresource() == null || entry.getSubresource().isEmpty())
+                && entry.getFieldsV1() != null;
+    }
+
     private static @Nullable Map<String, Object> fieldsOwnedBy(List<ManagedFieldsEntry> entries, String manager) {
         for (ManagedFieldsEntry entry : entries) {
-            if (manager.equals(entry.getManager())
-                    && "Apply".equals(entry.getOperation())
-                    && (entry.getSubresource() == null || entry.getSubresource().isEmpty())
-                    && entry.getFieldsV1() != null) {
+            if (manager.equals(entry.getManager()) && isApplyOfObject(entry)) {
                 return entry.getFieldsV1().getAdditionalProperties();
             }
         }

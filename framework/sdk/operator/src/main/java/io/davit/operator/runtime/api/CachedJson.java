@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * Converts between a cached object and the JSON from which it was read. The API server's JSON is kept instead of
@@ -64,13 +65,19 @@ public final class CachedJson {
 
     /** Decodes an object as {@link ApiClient#observed} returned it, with the digest of its applied fields. */
     public static <T extends HasMetadata> T decode(
-            ApiClient api, byte[] json, Class<T> type, long appliedDigest, StatusManagers statusManagers) {
+            ApiClient api,
+            byte[] json,
+            Class<T> type,
+            long appliedDigest,
+            List<String> otherAppliers,
+            StatusManagers statusManagers) {
         try {
             T object = api.decoder(type).decode(json, 0, json.length);
             ObservedMeta meta = ObservedMeta.of(object);
             meta.setManagedFields(null);
             meta.recordStatusManagers(statusManagers);
             meta.recordAppliedDigest(appliedDigest);
+            meta.recordOtherAppliers(otherAppliers);
             return object;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -29,6 +29,7 @@ public final class DeepCopy {
             meta.recordStatus(observed.conditions(), observed.observedGeneration());
             meta.recordStatusManagers(observed.statusManagers());
             meta.recordAppliedDigest(observed.appliedDigest());
+            meta.recordOtherAppliers(ObservedMeta.otherAppliersOf(object));
         }
         return copy;
     }

@@ -16,6 +16,7 @@ public final class ObservedMeta extends ObjectMeta {
     private static final long serialVersionUID = 1;
 
     private transient long appliedDigest;
+    private transient List<String> otherAppliers = List.of();
     private transient StatusManagers statusManagers = StatusManagers.NONE;
     private transient List<Condition> conditions = List.of();
     private transient @Nullable Long observedGeneration;
@@ -65,6 +66,15 @@ public final class ObservedMeta extends ObjectMeta {
      */
     public long appliedDigest() {
         return appliedDigest;
+    }
+
+    /** Returns the other field managers that have applied the object itself, and not only a subresource. */
+    public static List<String> otherAppliersOf(HasMetadata object) {
+        return object.getMetadata() instanceof ObservedMeta observed ? observed.otherAppliers : List.of();
+    }
+
+    void recordOtherAppliers(List<String> managers) {
+        otherAppliers = managers;
     }
 
     void recordStatus(List<Condition> newConditions, @Nullable Long generation) {

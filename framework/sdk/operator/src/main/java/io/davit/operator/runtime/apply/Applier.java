@@ -84,8 +84,10 @@ public final class Applier {
             try {
                 created = create(kind, manifest, desired);
             } catch (StaleObjectException e) {
+                // The desired state of a workload depends on the live one, so it must be computed again.
                 if (e.isCausedByAdoption()
                         && previousResult == null
+                        && !Step.isWorkload(kind.type())
                         && informerCache.get(desired.key()).isPresent()) {
                     return apply(plan(desired));
                 }

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Recognizes the objects and fields that an earlier implementation of an operator wrote for a resource. */
@@ -79,6 +80,23 @@ final class FormerController {
                 .collect(Collectors.toSet());
         return setReference.or(
                 entry -> names.contains(entry.getManager()) || declaredManagers.contains(entry.getManager()));
+    }
+
+    /**
+     * Selects the former controller's entries in an object that the operator has had before. A name does not suffice
+     * here, because other programs may go on using it: the manager must have claimed the object for the resource, or
+     * have had it handed back.
+     */
+    static Predicate<ManagedFieldsEntry> returnedFieldsFilter(
+            ObjectMeta object, HasMetadata resource, List<String> formerManagers, OwnershipMetadata metadata) {
+        List<ManagedFieldsEntry> handedBack = FieldManagers.ofAnnotation(object, metadata.originAnnotationKey());
+        Set<String> names = Stream.ofNullable(object.getManagedFields())
+                .flatMap(List::stream)
+                .filter(entry -> managesOwnerReference(entry, resource) || handedBack.contains(entry))
+                .map(ManagedFieldsEntry::getManager)
+                .filter(name -> name != null && formerManagers.contains(name))
+                .collect(Collectors.toSet());
+        return entry -> names.contains(entry.getManager());
     }
 
     /** Users, Kubernetes' own controllers and other Davit operators are still active, so their fields stay theirs. */

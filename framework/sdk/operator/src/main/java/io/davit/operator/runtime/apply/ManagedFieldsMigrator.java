@@ -26,7 +26,7 @@ public record ManagedFieldsMigrator(ApiClient api, String operatorName, String s
     private static final List<String> RESTARTED_AT_PATH =
             List.of("f:spec", "f:template", "f:metadata", "f:annotations", "f:kubectl.kubernetes.io/restartedAt");
 
-    /** Returns the new managed fields, or empty if no entry is selected. */
+    /** Returns the new managed fields, of which the last entry is the merged one, or empty if no entry is selected. */
     Optional<ArrayNode> transferFieldOwnership(
             List<ManagedFieldsEntry> entries, Predicate<ManagedFieldsEntry> isFormerEntry) {
         List<ManagedFieldsEntry> candidates = entries.stream()

@@ -1,15 +1,20 @@
 package io.davit.operator.runtime.apply;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.Resources;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -19,6 +24,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Adopts and deletes the dependents of one operator. Neither decision relies on the cache alone. */
 public final class Ownership {
@@ -97,12 +104,27 @@ public final class Ownership {
     public boolean needsAdoption(HasMetadata object, HasMetadata resource, ComponentSettings settings) {
         return !object.isMarkedForDeletion()
                 && !ownershipMetadata.isOwnedByDeletedResource(object, resource)
-                && !buildMetadataPatch(object, resource, settings).isEmpty();
+                && (!buildMetadataPatch(object, resource, settings).isEmpty()
+                        || ObservedMeta.otherAppliersOf(object).stream()
+                                .anyMatch(manager -> formerManagersOf(object).contains(manager)));
+    }
+
+    /** Returns the names under which the former implementation may write the object, the likeliest first. */
+    private List<String> formerManagersOf(HasMetadata object) {
+        return Stream.concat(
+                        adoptionRecord().formerManagerOf(object).stream(),
+                        formerFieldManagers.stream().sorted())
+                .toList();
+    }
+
+    private AdoptionRecord adoptionRecord() {
+        return new AdoptionRecord(api, ownershipMetadata.operatorName());
     }
 
     /**
      * Gives an object that the resource {@linkplain OwnershipMetadata#canAdopt may adopt} the label, annotations and owner reference of its part.
-     * An object of a {@link FormerController} has that controller's fields transferred in the same request.
+     * An object of a {@link FormerController} has that controller's fields transferred in the same request, also if that
+     * controller has had the object again since the last adoption.
      *
      * @return whether the object was changed
      */
@@ -118,8 +140,12 @@ public final class Ownership {
             requireOwnerUnchanged(resource);
         }
         String version = object.getMetadata().getResourceVersion();
-        if (ownershipMetadata.isUnmanaged(object)) {
-            transferManagedFields(object, resource).ifPresent(entries -> metadata.set("managedFields", entries));
+        if (ownershipMetadata.isUnmanaged(object)
+                || !ObservedMeta.otherAppliersOf(object).isEmpty()) {
+            takeOver(object, resource, metadata);
+        }
+        if (metadata.isEmpty()) {
+            return false;
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.set("metadata", metadata.put("resourceVersion", version));
@@ -134,16 +160,76 @@ public final class Ownership {
         }
     }
 
-    /** Cached objects have no managed fields, so this reads them. The patch's precondition rejects a newer version. */
-    private Optional<ArrayNode> transferManagedFields(HasMetadata object, HasMetadata resource) {
-        ObjectMeta objectMetadata = object.getMetadata();
-        return api.find(Kind.of(object), objectMetadata.getNamespace(), objectMetadata.getName())
-                .map(HasMetadata::getMetadata)
-                .filter(live -> live.getManagedFields() != null)
-                .flatMap(live -> new ManagedFieldsMigrator(api, ownershipMetadata.operatorName(), "")
-                        .transferFieldOwnership(
-                                live.getManagedFields(),
-                                FormerController.managedFieldsFilter(live, resource, formerFieldManagers)));
+    /**
+     * Adds the transfer of the former controller's fields, and its record, to a metadata patch. Cached objects have no
+     * managed fields, so this reads them. The patch's precondition rejects a newer version.
+     */
+    private void takeOver(HasMetadata object, HasMetadata resource, ObjectNode metadata) {
+        ObjectMeta live = api.find(Kind.of(object), Key.of(object).namespace(), Resources.name(object))
+                .orElseThrow(() -> new StaleObjectException(Kind.describe(object)))
+                .getMetadata();
+        List<ManagedFieldsEntry> entries = managedFieldsOf(live);
+        boolean unmanaged = ownershipMetadata.isUnmanaged(object);
+        Predicate<ManagedFieldsEntry> isFormer = unmanaged
+                ? FormerController.managedFieldsFilter(live, resource, formerFieldManagers)
+                : FormerController.returnedFieldsFilter(live, resource, formerManagersOf(object), ownershipMetadata);
+        Optional<ArrayNode> transferred = new ManagedFieldsMigrator(api, ownershipMetadata.operatorName(), "")
+                .transferFieldOwnership(entries, isFormer);
+        transferred.ifPresent(result -> metadata.set("managedFields", result));
+        if (unmanaged || transferred.isPresent()) {
+            Optional<String> manager = entries.stream()
+                    .filter(isFormer)
+                    .filter(entry -> "Apply".equals(entry.getOperation()))
+                    .map(ManagedFieldsEntry::getManager)
+                    .filter(name -> !ownershipMetadata.operatorName().equals(name))
+                    .findFirst();
+            JsonNode fields = transferred
+                    .map(result -> result.path(result.size() - 1).path("fieldsV1"))
+                    .orElse(MissingNode.getInstance());
+            adoptionRecord().addTo(metadata, object, manager, fields);
+        }
+    }
+
+    /**
+     * Transfers the operator's fields in a dependent to the former field manager, whose next apply then removes those
+     * that it omits. No value changes.
+     *
+     * @throws StaleObjectException if the object changed meanwhile
+     */
+    public void handBack(HasMetadata object) {
+        handBack(object, "");
+    }
+
+    /** Does what {@link #handBack} does with the fields in the status of a resource, and returns it if it has changed. */
+    public Optional<HasMetadata> handBackStatusFields(HasMetadata resource) {
+        return handBack(resource, "status");
+    }
+
+    private Optional<HasMetadata> handBack(HasMetadata object, String subresource) {
+        List<String> candidates = formerManagersOf(object);
+        if (candidates.isEmpty() || object.isMarkedForDeletion()) {
+            return Optional.empty();
+        }
+        return fetchMetadata(object).flatMap(live -> {
+            List<ManagedFieldsEntry> entries = managedFieldsOf(live);
+            String manager = candidates.stream()
+                    .filter(name -> entries.stream().anyMatch(entry -> name.equals(entry.getManager())))
+                    .findFirst()
+                    .orElse(candidates.getFirst());
+            return new ManagedFieldsMigrator(api, manager, subresource)
+                    .transferFieldOwnership(
+                            entries, entry -> ownershipMetadata.operatorName().equals(entry.getManager()))
+                    .map(result -> replaceManagedFields(object, live, result));
+        });
+    }
+
+    private Optional<ObjectMeta> fetchMetadata(HasMetadata object) {
+        return UncachedMetadataReader.fetch(api, Kind.of(object), Key.of(object).namespace(), Resources.name(object))
+                .filter(live -> live.getUid().equals(object.getMetadata().getUid()));
+    }
+
+    private static List<ManagedFieldsEntry> managedFieldsOf(ObjectMeta metadata) {
+        return Objects.requireNonNullElse(metadata.getManagedFields(), List.of());
     }
 
     /**
@@ -155,26 +241,23 @@ public final class Ownership {
         if (formerFieldManagers.isEmpty()) {
             return;
         }
-        ObjectMeta ownerMetadata = resource.getMetadata();
-        UncachedMetadataReader.fetch(
-                        api, ownershipMetadata.resourceKind(), ownerMetadata.getNamespace(), ownerMetadata.getName())
-                .filter(live -> live.getUid().equals(ownerMetadata.getUid()) && live.getManagedFields() != null)
+        fetchMetadata(resource)
                 .ifPresent(live -> new ManagedFieldsMigrator(api, ownershipMetadata.operatorName(), "status")
                         .transferFieldOwnership(
-                                live.getManagedFields(), entry -> formerFieldManagers.contains(entry.getManager()))
+                                managedFieldsOf(live), entry -> formerFieldManagers.contains(entry.getManager()))
                         .ifPresent(entries -> replaceManagedFields(resource, live, entries)));
     }
 
-    /** The API server ignores managed fields in a request for a subresource, so this patches the resource itself. */
-    private void replaceManagedFields(HasMetadata resource, ObjectMeta live, ArrayNode entries) {
+    /** The API server ignores managed fields in a request for a subresource, so this patches the object itself. */
+    private HasMetadata replaceManagedFields(HasMetadata object, ObjectMeta live, ArrayNode entries) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata")
                 .put("resourceVersion", live.getResourceVersion())
                 .set("managedFields", entries);
         try {
-            api.merge(ownershipMetadata.resourceKind(), live, patch, ownershipMetadata.operatorName());
+            return api.merge(Kind.of(object), live, patch, ownershipMetadata.operatorName());
         } catch (KubernetesClientException e) {
-            throw e.getCode() == 409 ? new StaleObjectException(Kind.describe(resource)) : e;
+            throw e.getCode() == 404 || e.getCode() == 409 ? new StaleObjectException(Kind.describe(object)) : e;
         }
     }
 

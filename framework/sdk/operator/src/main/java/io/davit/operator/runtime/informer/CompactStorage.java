@@ -8,6 +8,7 @@ import io.davit.operator.runtime.api.Unreadable;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -96,12 +97,14 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
         private final byte[] compressed;
         private final long appliedDigest;
+        private final List<String> otherAppliers;
         private final StatusManagers statusManagers;
         private volatile WeakReference<T> decoded;
 
         Entry(T object, byte[] compressed) {
             this.compressed = compressed;
             this.appliedDigest = object.getMetadata() instanceof ObservedMeta meta ? meta.appliedDigest() : 0;
+            this.otherAppliers = ObservedMeta.otherAppliersOf(object);
             this.statusManagers = StatusManagers.of(object);
             this.decoded = new WeakReference<>(object);
         }
@@ -110,7 +113,8 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
         public T get() {
             T object = decoded.get();
             if (object == null) {
-                object = CachedJson.decode(api, compressor.decompress(compressed), type, appliedDigest, statusManagers);
+                object = CachedJson.decode(
+                        api, compressor.decompress(compressed), type, appliedDigest, otherAppliers, statusManagers);
                 decoded = new WeakReference<>(object);
             }
             return object;

@@ -269,6 +269,7 @@ final class OperatorFactory {
                         objects.placements().annotation(),
                         finalization,
                         installation,
+                        objects,
                         statusWriter,
                         newTaskCopies(),
                         reporter),

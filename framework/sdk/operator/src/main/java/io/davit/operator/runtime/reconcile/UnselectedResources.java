@@ -26,6 +26,7 @@ record UnselectedResources(
         PlacementAnnotation placements,
         Finalization finalization,
         Installation installation,
+        ObjectSteps objects,
         StatusWriter<HasMetadata> statusWriter,
         TaskCopies taskCopies,
         ResultReporter reporter) {
@@ -62,9 +63,18 @@ record UnselectedResources(
             writeStatus(resource, methods, report.problems(), now);
         } else if (cause != Cause.DELETED && !report.hasProblems()) {
             sayNotManaged(resource, methods, now);
+            if (plan.hasFormerImplementation()) {
+                handBack(resource);
+            }
             installation.release(resource);
         }
         return report(resource, report);
+    }
+
+    /** Server-side apply removes no field that another manager owns too, so the operator must give up its own. */
+    private void handBack(CurrentResource resource) {
+        objects.pruners().handBack(resource.get());
+        objects.home().pruner().ownership().handBackStatusFields(resource.get()).ifPresent(resource::wrote);
     }
 
     private void suspend(CurrentResource resource, MethodStates methods, boolean watched, Instant now) {

@@ -83,6 +83,7 @@ public record ChangePlanner(
                 object = ReturnedObjects.withChecksum(api, plan, arguments, object, existing);
                 object = InitContainerOrder.preserve(api, plan.name(), object, existing, owner);
                 object = ReturnedObjects.inLiveOrder(api, plan.name(), object, existing);
+                object = new AdoptedTemplates(api, metadata).preserve(object, existing, arguments);
                 // Only the procedure scales a StatefulSet whose pods are guarded, and it needs the same permit.
                 if (!mayDelete && !plan.guardsPodsOf(step) && cache.get(key).orElse(null) instanceof HasMetadata live) {
                     object = ScaleDowns.prevent(api, object, live);

@@ -45,23 +45,18 @@ final class ReturnedObjects {
     static HasMetadata withChecksum(
             ApiClient api, OperatorPlan plan, Arguments arguments, HasMetadata object, Optional<HasMetadata> live) {
         Step step = arguments.step();
-        Parameter[] parameters = step.method().getParameters();
-        int[] restartTriggerIndexes = IntStream.range(0, parameters.length)
-                .filter(i -> parameters[i].isAnnotationPresent(RestartOnChange.class))
-                .toArray();
+        List<List<HasMetadata>> triggers = restartTriggers(arguments);
         boolean guardedPod = object instanceof Pod && plan.isGuarded(step);
         boolean restartable = guardedPod
                 || step.desiredAnnotation().once()
                 || object instanceof Deployment
                 || object instanceof StatefulSet
                 || object instanceof DaemonSet;
-        if (restartTriggerIndexes.length == 0 || !restartable) {
+        if (triggers.isEmpty() || !restartable) {
             return object;
         }
-        List<List<ObjectNode>> data = IntStream.of(restartTriggerIndexes)
-                .mapToObj(index -> Arguments.asList(arguments.values().get(index)).stream()
-                        .map(each -> api.tree((HasMetadata) each))
-                        .toList())
+        List<List<ObjectNode>> data = triggers.stream()
+                .map(objects -> objects.stream().map(api::tree).toList())
                 .toList();
         String annotations = guardedPod ? "/metadata/annotations" : "/spec/template/metadata/annotations";
         String key = plan.name() + "/checksum";
@@ -71,6 +66,17 @@ final class ReturnedObjects {
         ObjectNode tree = api.tree(object);
         tree.withObject(annotations).put(key, ContentChecksum.computeInAnyOrder(data, existing));
         return api.value(tree, object.getClass());
+    }
+
+    /** Returns the objects of each parameter that is marked with {@link RestartOnChange}. */
+    static List<List<HasMetadata>> restartTriggers(Arguments arguments) {
+        Parameter[] parameters = arguments.step().method().getParameters();
+        return IntStream.range(0, parameters.length)
+                .filter(index -> parameters[index].isAnnotationPresent(RestartOnChange.class))
+                .mapToObj(index -> Arguments.asList(arguments.values().get(index)).stream()
+                        .map(HasMetadata.class::cast)
+                        .toList())
+                .toList();
     }
 
     /** Returns a workload whose lists are {@linkplain ListOrder ordered} like those of the live one. */

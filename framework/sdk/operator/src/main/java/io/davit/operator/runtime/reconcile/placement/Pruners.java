@@ -95,6 +95,14 @@ public record Pruners(Placements placements) {
         return Report.of(reports);
     }
 
+    /** Gives the fields of the dependents in the available clusters to the implementation that the operator replaces. */
+    public void handBack(HasMetadata resource) {
+        Stream.concat(Stream.of(atHome(resource)), cachedInTargets(resource).stream())
+                .forEach(each -> each.objects().stream()
+                        .filter(object -> each.pruner().ownership().metadata().isTrusted(object, resource))
+                        .forEach(each.pruner().ownership()::handBack));
+    }
+
     private Dependents atHome(HasMetadata resource) {
         return new Dependents(home(), home().dependentsOf(Key.of(resource)));
     }

@@ -52,6 +52,7 @@ final class RememberedObject {
                         meta.getLabels(),
                         meta.getAnnotations(),
                         meta.getOwnerReferences(),
+                        ObservedMeta.otherAppliersOf(live),
                         unreadable,
                         !unreadable && live instanceof Pod pod && FinishedPods.hasFinished(pod));
     }
