@@ -26,7 +26,7 @@ Navigation = list[dict[str, "str | Navigation"]]
 
 
 def navigation(index: str) -> Navigation:
-    """Returns a tab for each second-level heading, a section for each third-level one, and a page for each table row."""
+    """Returns a tab for each second-level heading, a section for each third-level one, and a page for each list item."""
     tabs: Navigation = [{"Home": "index.md"}]
     for tab in index.split("\n## ")[1:]:
         introduction, *sections = tab.split("\n### ")
@@ -38,7 +38,7 @@ def navigation(index: str) -> Navigation:
 
 
 def listed_pages(text: str) -> Navigation:
-    return [{title: page} for title, page in re.findall(r"(?m)^\| \[(.+?)\]\(([\w-]+\.md)\)", text)]
+    return [{title: page} for title, page in re.findall(r"(?m)^- \[(.+?)\]\(([\w-]+\.md)\)", text)]
 
 
 def relink(line: str, file: Path, source_url: str) -> str:
