@@ -295,7 +295,7 @@ public final class Applier {
         HasMetadata resource = desired.resource();
         Recreation.dryRunCreate(api, kind, replacement);
         if (desired.settings().once()) {
-            new RunningJobs(api).requireDeletable(live);
+            new RunningJobs(api, ownershipMetadata.location()).requireDeletable(live);
         }
         ownership.requireOwnerUnchanged(resource);
         ownership.delete(

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps a change from interrupting a Job with {@code once = true}, such as a migration. */
-public record RunningJobs(ApiClient api) {
+public record RunningJobs(ApiClient api, Location location) {
     public static final String REASON = "JobRunning";
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningJobs.class);
@@ -28,16 +28,20 @@ public record RunningJobs(ApiClient api) {
     }
 
     /** @throws Waiting if the object is a Job that has not ended */
-    public static void awaitEnd(HasMetadata object) {
+    public void awaitEnd(HasMetadata object) {
         if (ObjectData.isUnfinishedJob(object)) {
             throw new Waiting(
                     REASON,
-                    "the change waits until %s has ended; to stop the Job, run kubectl delete job %s -n %s --cascade=foreground"
-                            .formatted(
-                                    Kind.describe(object),
-                                    object.getMetadata().getName(),
-                                    object.getMetadata().getNamespace()));
+                    "the change waits until %s has ended; %s".formatted(Kind.describe(object), describeRemedy(object)));
         }
+    }
+
+    private String describeRemedy(HasMetadata job) {
+        return location instanceof Location.InTarget
+                ? "an administrator of the target can stop the Job by deleting it with its pods"
+                : "to stop the Job, run kubectl delete job %s -n %s --cascade=foreground"
+                        .formatted(
+                                job.getMetadata().getName(), job.getMetadata().getNamespace());
     }
 
     private boolean cannotStart(Job job) {

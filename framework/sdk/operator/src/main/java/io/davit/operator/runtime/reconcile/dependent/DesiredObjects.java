@@ -103,9 +103,10 @@ public record DesiredObjects(
             Set<Key> returned = desired.stream().map(DesiredObject::key).collect(Collectors.toSet());
             boolean pruned = arguments.permit().allows(Permit.DELETE)
                     && !arguments.step().desiredAnnotation().keep();
+            RunningJobs jobs = new RunningJobs(planner.api(), metadata.location());
             liveObjects(owner, arguments.step()).stream()
                     .filter(job -> !returned.contains(Key.of(job)))
-                    .forEach(pruned ? new RunningJobs(planner.api())::requireDeletable : RunningJobs::awaitEnd);
+                    .forEach(pruned ? jobs::requireDeletable : jobs::awaitEnd);
         }
         return desired.stream()
                 .map(each -> planChange(each, arguments, scope.now()))

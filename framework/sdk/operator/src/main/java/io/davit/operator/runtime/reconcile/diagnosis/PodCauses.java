@@ -124,6 +124,10 @@ public final class PodCauses {
     private Finding inspect(HasMetadata resource, Unready unready, Instant now) {
         try {
             Finding finding = new PodInspector(unready.api()).inspect(unready.object(), now);
+            if (unready.step().isInTarget() && finding instanceof Finding.Faulty(PodFault fault, String subject)) {
+                finding =
+                        new Finding.Faulty(fault.withoutCommand(), subject); // the resource's owner has no access there
+            }
             if (finding instanceof Finding.Faulty faulty) {
                 String reason = faulty.fault().reason();
                 events.rateLimitedBy(resource.getMetadata().getUid() + "/" + reason)

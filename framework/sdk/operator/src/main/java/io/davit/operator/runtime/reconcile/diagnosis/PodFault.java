@@ -23,8 +23,9 @@ import org.springframework.util.StringUtils;
  *
  * @param reason the one that kubectl shows. It stays the same while the kubelet alternates between attempts and backoff.
  * @param restarts those of the container that crashes
+ * @param logsCommand shows more; empty if none does
  */
-public record PodFault(String reason, String message, int restarts) {
+public record PodFault(String reason, String cause, int restarts, String logsCommand) {
 
     private static final String IMAGE_PULL_BACK_OFF = "ImagePullBackOff";
     private static final String CRASH_LOOP_BACK_OFF = "CrashLoopBackOff";
@@ -36,8 +37,16 @@ public record PodFault(String reason, String message, int restarts) {
     /** Probes fail as a matter of course while a container starts. */
     private static final Duration PROBE_GRACE_PERIOD = Duration.ofMinutes(2);
 
-    PodFault(String reason, String message) {
-        this(reason, message, 0);
+    PodFault(String reason, String cause) {
+        this(reason, cause, 0, "");
+    }
+
+    public String message() {
+        return logsCommand.isEmpty() ? cause : cause + "; see " + logsCommand;
+    }
+
+    PodFault withoutCommand() {
+        return new PodFault(reason, cause, restarts, "");
     }
 
     public static Optional<PodFault> fromStatus(Pod pod) {
@@ -160,15 +169,14 @@ public record PodFault(String reason, String message, int restarts) {
         boolean restarts = !"Never".equals(pod.getSpec().getRestartPolicy());
         return new PodFault(
                 restarts ? CRASH_LOOP_BACK_OFF : "Error",
-                "%s exits with code %d; see kubectl logs -n %s %s -c %s%s"
+                "%s exits with code %d".formatted(container, failure.getExitCode()),
+                Objects.requireNonNullElse(status.getRestartCount(), 0),
+                "kubectl logs -n %s %s -c %s%s"
                         .formatted(
-                                container,
-                                failure.getExitCode(),
                                 pod.getMetadata().getNamespace(),
                                 pod.getMetadata().getName(),
                                 status.getName(),
-                                restarts ? " --previous" : ""),
-                Objects.requireNonNullElse(status.getRestartCount(), 0));
+                                restarts ? " --previous" : ""));
     }
 
     private static Optional<Event> latest(List<Event> events, Set<String> reasons) {

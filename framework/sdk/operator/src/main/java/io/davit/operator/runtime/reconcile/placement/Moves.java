@@ -121,7 +121,7 @@ public record Moves(Placements placements) {
             if (step.stream().allMatch(each -> each.targetMethod().equals(method.name()))
                     && !current.holds(former, object, resource)) {
                 if (step.filter(each -> each.desiredAnnotation().once()).isPresent()) {
-                    new RunningJobs(former.objects().api()).requireDeletable(object);
+                    new RunningJobs(former.objects().api(), former.metadata().location()).requireDeletable(object);
                 }
                 objects.add(object);
             }
