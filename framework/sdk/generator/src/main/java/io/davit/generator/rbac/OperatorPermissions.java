@@ -5,7 +5,9 @@ import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
+import io.davit.operator.plan.TargetPlan;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
@@ -26,6 +28,9 @@ final class OperatorPermissions {
     private static final String FOR_ACCEPTED_SPECS = ", last accepted spec";
     private static final String FOR_POD_CAUSES = ", why pods are not ready";
     private static final String FOR_EVICTION_CAUSES = ", rejected evictions";
+    private static final String FOR_HEARTBEATS = ", heartbeats in targets";
+    private static final String FOR_MAPPED_NAMESPACES = ", namespaces in targets";
+    private static final String FOR_ORPHANS = ", orphaning objects in targets";
 
     private final OperatorPlan plan;
     private final boolean inTarget;
@@ -40,6 +45,7 @@ final class OperatorPermissions {
         OperatorPermissions permissions = new OperatorPermissions(plan, false);
         permissions.addPrimaryResourceRules();
         permissions.addExternalStateRules();
+        permissions.addHomeRulesForTargets();
         permissions.steps(Role.DESIRED).forEach(permissions::addDesiredObjectRules);
         plan.steps(Role.GUARD).forEach(permissions::addGuardRules);
         plan.steps(Role.PARTIAL).forEach(permissions::addPartialObjectRules);
@@ -52,6 +58,8 @@ final class OperatorPermissions {
     static Stream<Permission> inferForTargets(OperatorPlan plan) {
         OperatorPermissions permissions = new OperatorPermissions(plan, true);
         permissions.addClusterIdentityRule();
+        permissions.addLeaseRule(PermissionScope.CLUSTER, TargetPlan.INSTALLATIONS_LEASE, FOR_HEARTBEATS);
+        permissions.addMappedNamespaceRules();
         permissions.steps(Role.DESIRED).forEach(permissions::addDesiredObjectRules);
         permissions.steps(Role.RELATED).forEach(permissions::addRelatedObjectRules);
         plan.retiredInTargets().forEach(permissions::addRetiredKindRules);
@@ -73,6 +81,41 @@ final class OperatorPermissions {
                 Set.of(operatorName() + ", the cluster's identity")));
     }
 
+    /** The runtime creates its Leases with server-side apply, for which RBAC can restrict create to a name. */
+    private void addLeaseRule(PermissionScope scope, String name, String reason) {
+        permissions.add(new Permission(
+                scope,
+                "coordination.k8s.io",
+                "leases",
+                List.of(name),
+                List.of("get", "create", "patch"),
+                Set.of(operatorName() + reason)));
+    }
+
+    private void addMappedNamespaceRules() {
+        if (new TargetPlan(plan).usesMappedNamespace()) {
+            add(Permission.forKind(Namespace.class, "", operatorName() + FOR_MAPPED_NAMESPACES, "create"));
+            addLeaseRule(PermissionScope.WATCHED, TargetPlan.NAMESPACE_LEASE, FOR_MAPPED_NAMESPACES);
+        }
+    }
+
+    private void addHomeRulesForTargets() {
+        TargetPlan targets = new TargetPlan(plan);
+        if (plan.hasTargets()) {
+            addLeaseRule(PermissionScope.OWN, TargetPlan.HEARTBEATS_LEASE, FOR_HEARTBEATS);
+        }
+        if (targets.usesMappedNamespace()) {
+            // A RoleBinding also grants access to its own Namespace.
+            permissions.add(Permission.forKind(Namespace.class, "", operatorName() + FOR_MAPPED_NAMESPACES, "get")
+                    .withScope(PermissionScope.WATCHED));
+        }
+        if (targets.marksOrphans()) {
+            Permission markers =
+                    Permission.forKind(ControllerRevision.class, "", operatorName() + FOR_ORPHANS, "get", "create");
+            permissions.add(plan.namespaced() ? markers : markers.withScope(PermissionScope.OWN));
+        }
+    }
+
     /** Methods have no client for a target, so only these verbs of an {@code @RbacRule} can be needed there. */
     private void addEscalationRules() {
         if (steps(Role.DESIRED)
@@ -86,7 +129,14 @@ final class OperatorPermissions {
     }
 
     static boolean isRuntimeReason(String reason) {
-        return Stream.of(FOR_ROLLOUTS, FOR_ACCEPTED_SPECS, FOR_POD_CAUSES, FOR_EVICTION_CAUSES)
+        return Stream.of(
+                        FOR_ROLLOUTS,
+                        FOR_ACCEPTED_SPECS,
+                        FOR_POD_CAUSES,
+                        FOR_EVICTION_CAUSES,
+                        FOR_HEARTBEATS,
+                        FOR_MAPPED_NAMESPACES,
+                        FOR_ORPHANS)
                 .anyMatch(reason::endsWith);
     }
 

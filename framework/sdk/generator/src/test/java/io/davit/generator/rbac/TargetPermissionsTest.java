@@ -56,17 +56,23 @@ class TargetPermissionsTest {
         assertThat(describe(RbacGenerator.generateForTargets(List.of(RemotePages.class))))
                 .containsExactly(
                         "CLUSTER namespaces[kube-system] get",
+                        "CLUSTER leases[davit-installations] get,create,patch",
                         "WATCHED configmaps list,watch",
                         "WATCHED events list",
+                        "WATCHED namespaces create",
                         "WATCHED pods list",
                         "WATCHED services list,watch,delete",
-                        "WATCHED deployments get,list,watch,create,patch,delete");
+                        "WATCHED deployments get,list,watch,create,patch,delete",
+                        "WATCHED leases[davit-namespace] get,create,patch");
     }
 
     @Test
     void grantsNothingAtHomeForTheKindsInTargets() {
         assertThat(describe(RbacGenerator.generate(List.of(RemotePages.class), warning -> {})))
                 .containsExactlyInAnyOrder(
+                        "OWN leases[davit-targets] get,create,patch",
+                        "WATCHED controllerrevisions get,create",
+                        "WATCHED namespaces get",
                         "WATCHED events create,patch",
                         "WATCHED secrets list,watch",
                         "WATCHED webpages list,watch,patch",
@@ -85,6 +91,7 @@ class TargetPermissionsTest {
                 .containsExactly(
                         "CLUSTER namespaces list,watch",
                         "CLUSTER namespaces[kube-system] get",
+                        "CLUSTER leases[davit-installations] get,create,patch",
                         "WATCHED namespaces get,create,patch",
                         "WATCHED clusterroles[view] bind",
                         "WATCHED rolebindings get,list,watch,create,patch");
