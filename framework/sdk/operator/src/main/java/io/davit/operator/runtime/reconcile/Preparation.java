@@ -3,12 +3,14 @@ package io.davit.operator.runtime.reconcile;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
+import io.davit.operator.plan.TargetPlan;
 import io.davit.operator.runtime.apply.TargetOwnershipMetadata;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.dependent.Pruner;
 import io.davit.operator.runtime.reconcile.external.ExternalState;
 import io.davit.operator.runtime.reconcile.external.StateRules;
 import io.davit.operator.runtime.reconcile.finalization.Finalizer;
+import io.davit.operator.runtime.reconcile.placement.OrphanMarker;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.DeletionPolicy;
@@ -95,6 +97,10 @@ record Preparation(
         states.finalizer().markPresent();
         if (plan.hasOrderedTeardown()) {
             add(finalizer.teardownFinalizer(), resource, states.external());
+        }
+        if (new TargetPlan(plan).marksOrphans() && !states.finalizer().wasOrphanMarkerPresent()) {
+            new OrphanMarker(pruner.api(), pruner.ownership().metadata()).createIfMissing(resource.get());
+            states.finalizer().markOrphanMarkerPresent();
         }
     }
 

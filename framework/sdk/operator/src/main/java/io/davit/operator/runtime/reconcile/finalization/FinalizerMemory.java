@@ -1,8 +1,9 @@
 package io.davit.operator.runtime.reconcile.finalization;
 
-/** Whether this process has seen the operator's finalizer on one resource. Only its reconciliations use this class. */
+/** Whether this process has seen what the deletion of one resource needs. Only its reconciliations use this class. */
 public final class FinalizerMemory {
     private boolean seen;
+    private boolean orphanMarkerSeen;
 
     public void markPresent() {
         seen = true;
@@ -10,5 +11,13 @@ public final class FinalizerMemory {
 
     public boolean wasPresent() {
         return seen;
+    }
+
+    public void markOrphanMarkerPresent() {
+        orphanMarkerSeen = true;
+    }
+
+    public boolean wasOrphanMarkerPresent() {
+        return orphanMarkerSeen;
     }
 }
