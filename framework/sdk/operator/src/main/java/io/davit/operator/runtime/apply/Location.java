@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.apply;
 
+import io.davit.operator.HomeCluster;
 import io.davit.operator.Stalled;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
@@ -79,6 +80,14 @@ public sealed interface Location {
      */
     record InTarget(String name, String installation, Set<String> namespaces, String namespacePrefix)
             implements Location {
+
+        /** Returns the name that an installation has had before other home clusters were added to its first. */
+        public static String canonical(String installation) {
+            String suffix = "/" + HomeCluster.DEFAULT.name();
+            return installation.endsWith(suffix)
+                    ? installation.substring(0, installation.length() - suffix.length())
+                    : installation;
+        }
 
         @Override
         public boolean holdsObjectsOf(Step step) {

@@ -165,7 +165,7 @@ public sealed class OwnershipMetadata permits TargetOwnershipMetadata {
                         .formatted(originAnnotationKey(), command);
     }
 
-    static String kubectlArguments(HasMetadata object) {
+    private static String kubectlArguments(HasMetadata object) {
         Key key = Key.of(object);
         return object.getFullResourceName() + " " + key.name()
                 + (key.namespace() == null ? "" : " -n " + key.namespace());

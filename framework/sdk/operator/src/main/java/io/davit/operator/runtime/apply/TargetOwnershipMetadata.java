@@ -27,6 +27,9 @@ public final class TargetOwnershipMetadata extends OwnershipMetadata {
     /** A resource's annotation with the targets that hold its objects. */
     public static final String PLACEMENTS_SUFFIX = "/target-placements";
 
+    /** A resource's annotation that proves in which mapped namespaces it has worked. */
+    public static final String NAMESPACE_PROOFS_SUFFIX = "/target-namespace-proofs";
+
     private final Location.InTarget target;
 
     public TargetOwnershipMetadata(String operatorName, Kind<?> resourceKind, Location.InTarget target) {
@@ -39,6 +42,18 @@ public final class TargetOwnershipMetadata extends OwnershipMetadata {
         return recorded == null || isCopy(operatorName, resource)
                 ? Key.of(resource) + "/" + resource.getMetadata().getUid()
                 : recorded;
+    }
+
+    /** Returns whether the resource has the owner ID of an earlier one. */
+    public boolean isRestored(HasMetadata resource) {
+        return !ownerIdOf(operatorName(), resource)
+                .endsWith("/" + resource.getMetadata().getUid());
+    }
+
+    /** Returns a value that only this resource and its restored versions can have, and only in this installation. */
+    public String namespaceProof(String claimId, HasMetadata resource) {
+        return digest(String.join(
+                " ", Location.InTarget.canonical(target.installation()), claimId, ownerIdOf(operatorName(), resource)));
     }
 
     /** Returns whether the resource has the annotations of one with another name or namespace. */
@@ -81,7 +96,8 @@ public final class TargetOwnershipMetadata extends OwnershipMetadata {
 
     @Override
     public boolean isTrusted(HasMetadata object, HasMetadata resource) {
-        return proof(Key.of(object), resource).equals(annotationValue(object, proofAnnotationKey()));
+        return proof(installationFor(object), Key.of(object), resource)
+                .equals(annotationValue(object, proofAnnotationKey()));
     }
 
     @Override
@@ -95,32 +111,52 @@ public final class TargetOwnershipMetadata extends OwnershipMetadata {
                 .map(Key::parse);
     }
 
-    /** Apart from its own objects, a resource adopts those that were handed over, or kept for one of its name. */
+    /**
+     * Apart from its own objects, a resource adopts those that were handed over, or kept for one of its name. It may also
+     * add to its mapped namespace, which exists before any method has returned it.
+     */
     @Override
     public boolean canAdopt(HasMetadata object, HasMetadata primary, ComponentSettings settings, HasMetadata returned) {
         if (!findPrimaryKey(object).stream().allMatch(Key.of(primary)::equals)) {
             return false;
         }
         if (annotationValue(object, proofAnnotationKey()) == null) {
-            return settings.name().equals(componentLabelValue(object))
+            return (settings.name().equals(componentLabelValue(object)) || isMappedNamespace(object, primary))
                     && findControllerReference(object).isEmpty();
         }
         return isTrusted(object, primary)
                 || ((settings.keep() || mayBeShared(object))
                         && isRetained(object, null)
-                        && target.installation().equals(annotationValue(object, installationAnnotationKey())));
+                        && installationFor(object).equals(annotationValue(object, installationAnnotationKey())));
     }
 
+    private boolean isMappedNamespace(HasMetadata object, HasMetadata primary) {
+        return object instanceof Namespace
+                && object.getMetadata().getName().equals(target.namespaceOf(Key.of(primary)));
+    }
+
+    /** Returns this installation's name, in the spelling that the object has. */
+    private String installationFor(@Nullable HasMetadata object) {
+        String recorded = object == null ? null : annotationValue(object, installationAnnotationKey());
+        return recorded != null
+                        && Location.InTarget.canonical(recorded)
+                                .equals(Location.InTarget.canonical(target.installation()))
+                ? recorded
+                : target.installation();
+    }
+
+    /** It has no command, because the owner of a resource has no access to the target. */
     @Override
     String describeRemedy(HasMetadata object, ComponentSettings settings) {
-        return annotationValue(object, proofAnnotationKey()) == null
+        String remedy = "choose another name, or have an administrator of the target hand it over by ";
+        if (annotationValue(object, proofAnnotationKey()) != null
+                || findPrimaryKey(object).isPresent()) {
+            return "it was created for another resource, %s; %sremoving its annotations %s and %s"
+                    .formatted(describeCreator(object), remedy, proofAnnotationKey(), primaryAnnotationKey());
+        }
+        return findControllerReference(object).isPresent()
                 ? super.describeRemedy(object, settings)
-                : "it was created for another resource, %s; choose another name, or have it adopted by running this in the target: kubectl annotate %s %s- %s-"
-                        .formatted(
-                                describeCreator(object),
-                                kubectlArguments(object),
-                                proofAnnotationKey(),
-                                primaryAnnotationKey());
+                : "%ssetting its label %s=%s".formatted(remedy, componentLabelKey(), settings.name());
     }
 
     /** Names the resource and the installation that an object claims. */
@@ -159,14 +195,14 @@ public final class TargetOwnershipMetadata extends OwnershipMetadata {
             Key object, HasMetadata primary, ComponentSettings settings, @Nullable HasMetadata existing) {
         Map<String, @Nullable String> annotations = new LinkedHashMap<>();
         annotations.put(primaryAnnotationKey(), Key.of(primary).toString());
-        annotations.put(installationAnnotationKey(), target.installation());
-        annotations.put(proofAnnotationKey(), proof(object, primary));
+        annotations.put(installationAnnotationKey(), installationFor(existing));
+        annotations.put(proofAnnotationKey(), proof(installationFor(existing), object, primary));
         annotations.put(keepAnnotationKey(), settings.keep() ? "true" : null);
         return annotations;
     }
 
-    private String proof(Key object, HasMetadata resource) {
-        return digest(String.join(" ", target.installation(), object.toString(), ownerIdOf(operatorName(), resource)));
+    private String proof(String installation, Key object, HasMetadata resource) {
+        return digest(String.join(" ", installation, object.toString(), ownerIdOf(operatorName(), resource)));
     }
 
     private static String digest(String text) {

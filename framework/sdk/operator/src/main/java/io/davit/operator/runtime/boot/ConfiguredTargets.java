@@ -42,7 +42,8 @@ record ConfiguredTargets(TargetProperties properties, ConfigurableEnvironment en
                     requireSelectedIfTesting(name);
                     return DigestUtils.md5DigestAsHex(read(
                             kubeconfig == null ? Path.of(Config.KUBERNETES_SERVICE_ACCOUNT_CA_CRT_PATH) : kubeconfig));
-                });
+                },
+                true);
     }
 
     /** As with kubectl, a {@code proxy-url} in the kubeconfig takes precedence. */

@@ -218,8 +218,8 @@ final class OperatorFactory {
     RunningOperator newOperator(
             SharedRuntime shared, Pacing pacing, int maxConcurrentCalls, Duration readyMessageDelay) {
         CallLimiter limiter = new CallLimiter(maxConcurrentCalls, calls::enqueue);
-        TargetConnections targets =
-                newTargetConnections(shared.leaderGuard()::isLeading, shared.workerPool(), (name, client) -> client);
+        TargetConnections targets = newTargetConnections(
+                shared.leaderGuard()::isLeading, shared.workerPool(), (name, client) -> client, false);
         targets.registerMeters(shared.telemetry());
         ObjectSteps objects = newObjectSteps(targets);
         ResourceStates states = new ResourceStates();
@@ -303,7 +303,7 @@ final class OperatorFactory {
 
     OperatorPreview newPreview(DryRunWrites writes, InformerFactory informers, InstantSource clock) {
         PreviewedTargets targets = new PreviewedTargets(
-                decorator -> newTargetConnections(() -> true, new WorkerPool(1, api.platform()), decorator),
+                decorator -> newTargetConnections(() -> true, new WorkerPool(1, api.platform()), decorator, true),
                 api.platform());
         ObjectSteps objects = newObjectSteps(targets.connections());
         return new OperatorPreview(
@@ -351,9 +351,13 @@ final class OperatorFactory {
     }
 
     private TargetConnections newTargetConnections(
-            BooleanSupplier isLeading, WorkerPool workers, BiFunction<String, ApiClient, ApiClient> decorator) {
+            BooleanSupplier isLeading,
+            WorkerPool workers,
+            BiFunction<String, ApiClient, ApiClient> decorator,
+            boolean preview) {
         return new TargetConnections(
-                settings.targets(), new TargetRuntime(clusterFactory, api, ownership, isLeading, workers, decorator));
+                settings.targets(),
+                new TargetRuntime(clusterFactory, api, ownership, isLeading, workers, decorator, preview));
     }
 
     private ObjectSteps newObjectSteps(TargetConnections targets) {

@@ -50,6 +50,7 @@ public final class StateAnnotation {
             OwnershipMetadata.OWNER_DIGEST_SUFFIX,
             TargetOwnershipMetadata.OWNER_ID_SUFFIX,
             TargetOwnershipMetadata.PLACEMENTS_SUFFIX,
+            TargetOwnershipMetadata.NAMESPACE_PROOFS_SUFFIX,
             InstallationMark.ANNOTATION_SUFFIX);
 
     private static final Pattern VALUE_PATTERN = Pattern.compile("v1:([-0-9a-f]{36}):([-._a-zA-Z0-9]{1,253}):(.+)");

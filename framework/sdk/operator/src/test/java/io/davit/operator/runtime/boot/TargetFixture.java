@@ -46,6 +46,7 @@ abstract class TargetFixture {
 
     TestTarget eu;
     TestTarget us;
+    String namespace = "default";
     private @Nullable ConfigurableApplicationContext application;
 
     @Operator
@@ -97,6 +98,10 @@ abstract class TargetFixture {
     /** Starts an application, after it has stopped the last one. The properties override the usual ones. */
     void start(List<Class<?>> beans, String... properties) {
         stop();
+        application = startOn(home, beans, properties);
+    }
+
+    ConfigurableApplicationContext startOn(TestServer server, List<Class<?>> beans, String... properties) {
         Stream<String> usual = Stream.of(
                 "davit.operator.installation=production",
                 "davit.operator.targets.eu.kubeconfig=" + eu.kubeconfig(),
@@ -104,7 +109,7 @@ abstract class TargetFixture {
                 "davit.operator.targets.us.kubeconfig=" + us.kubeconfig(),
                 "davit.operator.targets.us.namespace-prefix=tenant-",
                 "davit.operator.targets.us.namespaces=tenant-default");
-        application = home.startApplication(
+        return server.startApplication(
                 Stream.concat(beans.stream(), Stream.<Class<?>>of(SimpleMeterRegistry.class))
                         .toList(),
                 Stream.concat(usual, Stream.of(properties)).toArray(String[]::new));
@@ -129,14 +134,14 @@ abstract class TargetFixture {
     }
 
     Resource<Site> site(String name) {
-        return home.client().resources(Site.class).withName(name);
+        return home.client().resources(Site.class).inNamespace(namespace).withName(name);
     }
 
     void create(String name, String target) {
         Site site = new Site();
         site.getMetadata().setName(name);
         site.setSpec(new Site.Spec("first", 1, target));
-        home.client().resource(site).create();
+        home.client().resource(site).inNamespace(namespace).create();
     }
 
     void createReady(String name, String target) {
@@ -166,10 +171,14 @@ abstract class TargetFixture {
     }
 
     void restore(Site lost) {
+        restore(home, lost);
+    }
+
+    static void restore(TestServer server, Site lost) {
         lost.getMetadata().setUid(null);
         lost.getMetadata().setResourceVersion(null);
         lost.getMetadata().setManagedFields(null);
-        home.client().resource(lost).create();
+        server.client().resource(lost).create();
     }
 
     void awaitReady(String name) {

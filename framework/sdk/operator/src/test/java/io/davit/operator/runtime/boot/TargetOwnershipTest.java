@@ -3,6 +3,7 @@ package io.davit.operator.runtime.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.Check;
+import io.davit.operator.Derived;
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
 import io.davit.operator.Ref;
@@ -10,15 +11,21 @@ import io.davit.operator.Related;
 import io.davit.operator.Stalled;
 import io.davit.operator.TargetCluster;
 import io.davit.operator.Template;
+import io.davit.operator.Waiting;
+import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.reconcile.Site;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 /** Nothing in a target is changed without proof that it belongs to the resource, in a namespace that the operator may use. */
@@ -69,12 +76,108 @@ class TargetOwnershipTest extends TargetFixture {
         assertThat(textOf(eu, "a")).isEqualTo("first");
 
         create("a", "eu");
-        awaitCondition("a", "kubectl annotate secrets a -n tenant-default " + OPERATOR + "/target-owner-digest-");
+        assertThat(awaitCondition("a", "by removing its annotations " + OPERATOR + "/target-owner-digest"))
+                .doesNotContain("kubectl");
         String handOver = "{\"metadata\": {\"annotations\": {\"%s/target-owner-digest\": null}}}".formatted(OPERATOR);
         eu.object(Secret.class, "a").patch(PatchContext.of(PatchType.JSON_MERGE), handOver);
         eu.object(ConfigMap.class, "a").patch(PatchContext.of(PatchType.JSON_MERGE), handOver);
         awaitReady("a");
         assertThat(passwordOf(eu, "a")).isEqualTo(password);
+    }
+
+    @Operator
+    static class Held extends Sites {
+        final CountDownLatch entered = new CountDownLatch(1);
+        final CountDownLatch released = new CountDownLatch(1);
+
+        @Derived
+        String hold(Site site) throws InterruptedException {
+            if (site.getSpec().image().equals("hold")) {
+                entered.countDown();
+                released.await();
+            }
+            return "";
+        }
+    }
+
+    @Test
+    void givesNoProofToAResourceThatReplacesAnotherDuringAReconciliation() throws InterruptedException {
+        start(Held.class);
+        createReady("a", "eu");
+        patch("a", "{'spec': {'image': 'hold'}}");
+        bean(Held.class).entered.await();
+
+        lose("a");
+        create("a", "eu");
+        TestServer.await(
+                "the operator has seen both", bean(Operators.class).clusters().getFirst()::cachesMatchServer);
+        bean(Held.class).released.countDown();
+
+        awaitCondition("a", "Exists", "it was created for another resource");
+    }
+
+    @Operator
+    static class Preferences {
+        @Derived
+        String preferred(Site site) {
+            if (site.getSpec().image().equals("first")) {
+                throw new Waiting("Undecided", "the preference is not known yet");
+            }
+            return site.getSpec().note();
+        }
+
+        @TargetCluster
+        String region(Site site, Optional<String> preferred) {
+            return preferred.orElse("eu");
+        }
+
+        @Desired(in = "region")
+        ConfigMap page(Site site) {
+            return pageOf("page");
+        }
+    }
+
+    @Test
+    void choosesNoTargetOnAGuess() {
+        start(Preferences.class);
+        awaitIdle();
+
+        create("a", "us");
+
+        awaitCondition("a", "False");
+        assertThat(textOf(eu, "a")).isNull();
+        patch("a", "{'spec': {'image': 'second'}}");
+        awaitReady("a");
+        assertThat(textOf(us, "a")).isEqualTo("page");
+    }
+
+    @Test
+    void keepsTheObjectsOfADeletionThatWasOrphanedWhileTheOperatorWasDown() {
+        start(Sites.class);
+        createReady("a", "eu");
+        createReady("b", "eu");
+        stop();
+        site("a").withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
+        site("b").delete();
+        orphanDependents(site("a").require());
+
+        start(Sites.class);
+
+        awaitDeleted("a");
+        awaitDeleted("b");
+        assertThat(textOf(eu, "a")).isEqualTo("first");
+        assertThat(textOf(eu, "b")).isNull();
+    }
+
+    /** Does what the garbage collector does. */
+    private void orphanDependents(Site site) {
+        for (ControllerRevision revision :
+                home.client().apps().controllerRevisions().list().getItems()) {
+            revision.removeOwnerReference(site);
+            home.client().resource(revision).update();
+        }
+        assertThat(site.removeFinalizer("orphan")).isTrue();
+        home.client().resource(site).update();
     }
 
     @Test

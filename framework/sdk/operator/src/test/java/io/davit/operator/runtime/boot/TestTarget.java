@@ -46,12 +46,16 @@ final class TestTarget implements AutoCloseable {
     }
 
     void writeKubeconfig(String token) throws IOException {
-        Files.writeString(kubeconfig, """
+        Files.writeString(kubeconfig, kubeconfigFor(listener.getLocalPort(), token));
+    }
+
+    static String kubeconfigFor(int port, String token) {
+        return """
                 clusters: [{name: it, cluster: {server: 'https://127.0.0.1:%d', insecure-skip-tls-verify: true}}]
                 users: [{name: it, user: {token: %s}}]
                 contexts: [{name: it, context: {cluster: it, user: it}}]
                 current-context: it
-                """.formatted(listener.getLocalPort(), token));
+                """.formatted(port, token);
     }
 
     Path kubeconfig() {

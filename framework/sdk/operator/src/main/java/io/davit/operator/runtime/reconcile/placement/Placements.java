@@ -181,6 +181,7 @@ public record Placements(
         if (!session.placement().isSamePlaceAs(placement)) {
             throw new Stalled("TargetChanged", placement.describeChangeTo(session.placement()));
         }
+        session.mappedNamespaces().requireAccess(resource);
         return session;
     }
 

@@ -125,7 +125,7 @@ public record Pruners(Placements placements) {
             if (!session.metadata().isTrusted(object, owner)) {
                 unknown.add(object);
             } else if (pruner.planner().findStep(object).stream()
-                    .allMatch(step -> session.placement().equals(recorded.get(step.targetMethod())))) {
+                    .allMatch(step -> session.placement().isSameAs(recorded.get(step.targetMethod())))) {
                 own.add(object);
             }
         }
@@ -141,8 +141,8 @@ public record Pruners(Placements placements) {
         List<Dependents> found = new ArrayList<>(List.of(atHome(resource)));
         try {
             if (placements.plan().hasTargets()
-                    && !resource.hasFinalizer("orphan")
-                    && !DeletionPolicy.isRetain(resource)) {
+                    && !DeletionPolicy.isRetain(resource)
+                    && !new OrphanMarker(home().api(), home().ownership().metadata()).isOrphaning(resource)) {
                 placements.of(resource).values().stream()
                         .distinct()
                         .forEach(placement ->

@@ -9,8 +9,18 @@ import java.util.function.Supplier;
  *
  * @param clients returns a new client with the current credentials, which the caller closes
  * @param configVersion returns another value when the clients must be created again
+ * @param shared whether a copy of the installation could use the cluster too
  */
-public record Target(Location.InTarget location, Supplier<KubernetesClient> clients, Supplier<String> configVersion) {
+public record Target(
+        Location.InTarget location,
+        Supplier<KubernetesClient> clients,
+        Supplier<String> configVersion,
+        boolean shared) {
+
+    /** Creates a target that only this process uses, as in a test. */
+    public Target(Location.InTarget location, Supplier<KubernetesClient> clients, Supplier<String> configVersion) {
+        this(location, clients, configVersion, false);
+    }
 
     /** Returns a copy whose installation includes the name of the resources' cluster. */
     public Target usedFrom(String cluster) {
@@ -21,6 +31,7 @@ public record Target(Location.InTarget location, Supplier<KubernetesClient> clie
                         location.namespaces(),
                         location.namespacePrefix()),
                 clients,
-                configVersion);
+                configVersion,
+                shared);
     }
 }

@@ -37,6 +37,7 @@ final class TargetConnection implements AutoCloseable {
     private final TargetRuntime runtime;
     private final Platform platform;
     private final UnknownObjects unknownObjects;
+    private final Optional<InstallationFence> fence;
     private final Set<Key> users = ConcurrentHashMap.newKeySet();
 
     private volatile Target target;
@@ -54,6 +55,8 @@ final class TargetConnection implements AutoCloseable {
         this.runtime = runtime;
         this.platform = runtime.home().platform();
         this.unknownObjects = new UnknownObjects(name());
+        this.fence =
+                target.shared() && !runtime.preview() ? Optional.of(new InstallationFence(runtime)) : Optional.empty();
     }
 
     String name() {
@@ -172,6 +175,9 @@ final class TargetConnection implements AutoCloseable {
                 try {
                     String configVersion = target.configVersion().get();
                     try (TargetSession opened = TargetSession.open(target, runtime, this::wakeUp)) {
+                        if (fence.isPresent()) {
+                            fence.get().verify(opened);
+                        }
                         subscriber.accept(opened.objects());
                         delay = BACKOFF.initial();
                         supervise(opened, configVersion);
@@ -207,6 +213,7 @@ final class TargetConnection implements AutoCloseable {
                     opened.confirmCluster();
                     probedAt = platform.nanoTime();
                 }
+                fence.ifPresent(each -> each.renew(opened));
             }
         } catch (RuntimeException e) {
             LOG.debug("Connecting to the target {} again: {}", name(), e.getMessage());

@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
  * @param home the client for the cluster of the resources
  * @param ownership that of the dependents in the same cluster
  * @param decorator adapts the client of the named target, as a preview does
+ * @param preview whether the operator only shows what it would do, and so records nothing for itself
  */
 public record TargetRuntime(
         ClusterObjects.Factory factory,
@@ -20,7 +21,8 @@ public record TargetRuntime(
         Ownership ownership,
         BooleanSupplier isLeading,
         WorkerPool workers,
-        BiFunction<String, ApiClient, ApiClient> decorator) {
+        BiFunction<String, ApiClient, ApiClient> decorator,
+        boolean preview) {
 
     OperatorPlan plan() {
         return factory.plan();

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Acts on the result of a {@code @TargetCluster} method: it records the placement before any object is written there, and
- * lets the objects be in no other place unless a move was confirmed.
+ * Acts on the result of a {@code @TargetCluster} method: it acquires the namespace and records the placement before any
+ * object is written there, and lets the objects be in no other place unless a move was confirmed.
  */
 public record TargetSelection(Placements placements) {
 
@@ -35,8 +35,10 @@ public record TargetSelection(Placements placements) {
             return outcome;
         }
         TargetSession session = placements.sessionOf(target, resource);
-        Placement wanted = session.placement();
         Map<String, Placement> stored = placements.annotation().read(resource);
+        Placement wanted = Optional.ofNullable(stored.get(step.name()))
+                .filter(session.placement()::isSameAs)
+                .orElseGet(session::placement);
         boolean certain = permit.allows(Permit.DELETE);
         if (!certain && !wanted.equals(stored.get(step.name()))) {
             throw new Waiting("Waiting", "the target is not chosen while an input is unknown or the spec is invalid");
@@ -63,8 +65,15 @@ public record TargetSelection(Placements placements) {
         // The entry of a renamed method is no longer needed, and neither is that of a move which was undone.
         next.entrySet()
                 .removeIf(each -> each.getValue().isSamePlaceAs(wanted) && !isNeeded(each.getKey(), step, resource));
-        if (certain && (moves != confirmations.moves() || !next.equals(stored))) {
-            annotate.accept(placements.annotation().format(resource, next, moves));
+        if (certain) {
+            Map<String, String> annotations =
+                    new TreeMap<>(session.mappedNamespaces().acquire(resource));
+            if (moves != confirmations.moves() || !next.equals(stored)) {
+                annotations.putAll(placements.annotation().format(resource, next, moves));
+            }
+            if (!annotations.isEmpty()) {
+                annotate.accept(annotations);
+            }
         }
         return result;
     }

@@ -41,6 +41,7 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
     private final SlowRequests slowRequests;
     private final InformerFactory informers;
     private final ClusterObjects objects;
+    private final MappedNamespaces mappedNamespaces;
     private final List<InformerCache<?>> caches;
 
     /** Set while a request is slow for an unknown reason. */
@@ -77,6 +78,7 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
         this.informers = InformerFactory.filtering(api, location::contains);
         this.objects =
                 runtime.factory().create(api, runtime.ownership().in(location, api), informers, location.namespaces());
+        this.mappedNamespaces = new MappedNamespaces(objects, runtime);
         this.caches = objects.caches().toList();
         objects.optionalKinds().discoverMissing();
     }
@@ -108,6 +110,15 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
 
     ClusterObjects objects() {
         return objects;
+    }
+
+    MappedNamespaces mappedNamespaces() {
+        return mappedNamespaces;
+    }
+
+    /** Returns a client with a short timeout, for the thread of the connection. */
+    ApiClient probe() {
+        return probe;
     }
 
     TargetOwnershipMetadata metadata() {
