@@ -186,7 +186,8 @@ public final class GenerateMojo extends AbstractMojo {
         if (kubeVersion != null) {
             settings.put("kubeVersion", kubeVersion);
         }
-        if (project.getDescription() != null) {
+        // An inherited description is about the parent POM.
+        if (project.getOriginalModel().getDescription() != null) {
             settings.put("description", project.getDescription());
         }
         return settings;

@@ -19,6 +19,7 @@ import org.apache.maven.artifact.Artifact;
 import org.apache.maven.artifact.DefaultArtifact;
 import org.apache.maven.artifact.handler.DefaultArtifactHandler;
 import org.apache.maven.model.Build;
+import org.apache.maven.model.Model;
 import org.apache.maven.model.Plugin;
 import org.apache.maven.model.PluginExecution;
 import org.apache.maven.plugin.MojoFailureException;
@@ -45,6 +46,7 @@ class GenerateMojoTest {
         project.setGroupId("com.example");
         project.setArtifactId("ships");
         project.setVersion("1.0");
+        project.setOriginalModel(new Model());
         project.setBuild(new Build());
         project.getBuild().setOutputDirectory(projectDir.resolve("classes").toString());
         project.setArtifacts(classPathArtifacts());
@@ -218,6 +220,22 @@ class GenerateMojoTest {
 
         mojo.updateBaseline = true;
         assertThatCode(mojo::execute).doesNotThrowAnyException();
+    }
+
+    @Test
+    void describesTheOperatorOnlyWithTheProjectsOwnDescription() throws Exception {
+        Path chart = projectDir.resolve("chart/Chart.yaml");
+        Path bundle = projectDir.resolve("bundle/manifests/ships.clusterserviceversion.yaml");
+        mojo.project.setDescription("Parent pom");
+        mojo.execute();
+        assertThat(List.of(chart, bundle))
+                .allSatisfy(file -> assertThat(file).content().doesNotContain("Parent pom"));
+
+        mojo.project.getOriginalModel().setDescription("Runs ${project.artifactId}");
+        mojo.project.setDescription("Runs ships");
+        mojo.execute();
+        assertThat(List.of(chart, bundle))
+                .allSatisfy(file -> assertThat(file).content().contains("Runs ships"));
     }
 
     @Test
