@@ -16,11 +16,11 @@ import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.util.Converter;
 import io.davit.operator.kotlin.KotlinClasses;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.internal.KubernetesDeserializer;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -118,9 +118,7 @@ final class DeserializationCheck {
             diagnostics.error("%s: move @JsonTypeInfo from the field to its type", schemaPath);
         }
         if (isReadOnly(field, owner)) {
-            diagnostics.error(
-                    "%s: %s has a getter but no way to set it, so a value would be dropped; add @JsonIgnore or a setter",
-                    schemaPath, owner.getRawClass().getSimpleName());
+            reportReadOnly(owner.getRawClass(), schemaPath);
         }
         JavaType value = field.getType();
         while (value.getContentType() != null || value.hasRawClass(Optional.class)) {
@@ -132,6 +130,19 @@ final class DeserializationCheck {
             diagnostics.warning(
                     "%s: the API server cannot check whether a value is a valid %s, so an invalid one stalls its resource; a @Pattern rejects it earlier",
                     schemaPath, value.getRawClass().getSimpleName());
+        }
+    }
+
+    /** The author cannot annotate a library's class, whose clients send the value, so the schema must accept it. */
+    private void reportReadOnly(Class<?> owner, SchemaPath schemaPath) {
+        String problem = "%s: %s has a getter but no way to set it, so a value would be dropped; %s";
+        if (Objects.equals(
+                owner.getProtectionDomain().getCodeSource(),
+                schemaPath.kind().getProtectionDomain().getCodeSource())) {
+            diagnostics.error(problem, schemaPath, owner.getSimpleName(), "add @JsonIgnore or a setter");
+        } else {
+            diagnostics.warning(
+                    problem, schemaPath, owner.getSimpleName(), "a @SchemaSwap without a targetType omits the field");
         }
     }
 
@@ -161,14 +172,15 @@ final class DeserializationCheck {
                     || findInstantiator(bean).canCreateUsingDelegate()) {
                 return false;
             }
-            // Jackson fills a collection through its getter.
+            // Jackson fills a collection through its getter, and sets the field behind any other, whatever its
+            // visibility.
             boolean filled = !owner.isRecordType()
                     && (field.getType().isCollectionLikeType()
                             || field.getType().isMapLikeType());
             return !filled
                     && bean.findProperties().stream()
                             .filter(property -> property.getName().equals(field.getName()))
-                            .noneMatch(BeanPropertyDefinition::couldDeserialize);
+                            .noneMatch(property -> property.getMutator() != null);
         } catch (JsonMappingException | IllegalArgumentException e) {
             return false; // checkInstantiable reports it
         }

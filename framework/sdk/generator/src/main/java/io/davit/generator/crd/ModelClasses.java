@@ -6,11 +6,14 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import java.lang.reflect.Field;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -21,13 +24,23 @@ import java.util.TreeMap;
  */
 final class ModelClasses {
 
+    /** The lists in a pod whose items {@code PodTemplates.merge} merges field by field. It replaces all other items. */
+    private static final Set<String> MERGED_LISTS = Set.of(
+            "containers[*]",
+            "initContainers[*]",
+            "ports[*]",
+            "volumeMounts[*]",
+            "volumeDevices[*]",
+            "hostAliases[*]",
+            "topologySpreadConstraints[*]");
+
     private final SchemaReader schemaReader;
     private final EmbeddedTypes embeddedTypes;
     private final Diagnostics diagnostics;
     private final Map<Variant, Map<String, JSONSchemaProps>> propertiesByVariant = new HashMap<>();
     private boolean hasWarned;
 
-    private record Variant(Class<?> type, Optional<Boolean> strict, boolean writtenByUsers) {}
+    private record Variant(Class<?> type, Optional<Boolean> strict, boolean writtenByUsers, boolean partial) {}
 
     ModelClasses(SchemaReader schemaReader, EmbeddedTypes embeddedTypes, Diagnostics diagnostics) {
         this.schemaReader = schemaReader;
@@ -44,8 +57,11 @@ final class ModelClasses {
 
     JSONSchemaProps readSchema(Class<?> type, SchemaPath schemaPath) {
         embeddedTypes.add(schemaPath, type);
-        Variant variant =
-                new Variant(type, embeddedTypes.areStrictIn(schemaPath.kind()), schemaPath.isNonStatusField());
+        Variant variant = new Variant(
+                type,
+                embeddedTypes.areStrictIn(schemaPath.kind()),
+                schemaPath.isNonStatusField(),
+                isPartial(schemaPath.enterType(type)));
         if (variant.strict().isEmpty() && variant.writtenByUsers()) {
             warnAboutMissingMarkers(type, schemaPath);
         }
@@ -59,7 +75,22 @@ final class ModelClasses {
         JSONSchemaProps schema = Schemas.object();
         schema.setProperties(propertiesByVariant.get(variant));
         markers.ifPresent(each -> each.applyTo(schema));
+        if (variant.partial()) {
+            schema.setRequired(List.of());
+        }
         return schema;
+    }
+
+    /**
+     * Returns whether an object is a part of a pod that an operator may merge into its own. It needs no field except its
+     * list keys, because the operator supplies the others.
+     */
+    private static boolean isPartial(SchemaPath inside) {
+        int depth = inside.enclosingTypes().reversed().indexOf(PodSpec.class);
+        return depth >= 0
+                && List.of(inside.path().split("\\.")).reversed().stream()
+                        .limit(depth)
+                        .allMatch(field -> !field.endsWith("]") || MERGED_LISTS.contains(field));
     }
 
     private void warnAboutMissingMarkers(Class<?> type, SchemaPath schemaPath) {
