@@ -1,8 +1,7 @@
 package io.davit.generator.build;
 
 import io.davit.generator.change.BreakingChange;
-import io.davit.generator.change.BreakingChanges;
-import io.davit.generator.change.OperatorBaseline;
+import io.davit.generator.change.ChangeReport;
 import io.davit.generator.change.StoredResult;
 import io.davit.generator.chart.Chart;
 import io.davit.generator.chart.ChartTargets;
@@ -35,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Generates CRDs, a Helm chart, plain manifests and an OLM bundle from an application's classes. */
@@ -76,7 +74,7 @@ public final class Generation {
      * </table>
      *
      * @param warnings receives problems that do not fail the build
-     * @return the changes since the baseline that break stored objects
+     * @return the changes since the baseline that break stored objects, one for each cause and the most harmful first
      * @throws IllegalArgumentException listing all errors in the classes, one per line
      */
     public static List<String> run(Map<String, String> settings, Consumer<String> warnings) {
@@ -87,21 +85,21 @@ public final class Generation {
         List<Class<?>> projectClasses = ClassFinder.scan(generatorSettings.classes(), loader);
         List<Class<?>> classes = withLibraryClasses(projectClasses, generatorSettings, loader);
         validateOperatorsAndWebhooks(classes, loader, warnings);
-        classes.stream()
+        List<OperatorPlan> operators = classes.stream()
                 .filter(type -> type.isAnnotationPresent(Operator.class))
                 .map(OperatorPlan::of)
+                .toList();
+        operators.stream()
                 .flatMap(plan -> Stream.concat(DisruptionWarnings.find(plan), SharedFieldManagers.warnings(plan)))
                 .forEach(warnings);
         CrdSources sources = new CrdSources(generatorSettings, classes, warnings);
         Descriptions descriptions = new Descriptions(generatorSettings.sources());
         EmbeddedTypes embeddedTypes = new EmbeddedTypes(generatorSettings.strictEmbeddedTypes(), projectClasses);
         ProjectKinds kinds = new ProjectKinds(classes, generatorSettings.apiGroups());
-        List<CustomResourceDefinition> crds = kinds.retainDeclared(CrdGenerator.of(
-                kinds.select(classes, releasedCrdNames(generatorSettings), warnings),
-                sources::findForKind,
-                descriptions,
-                embeddedTypes,
-                warnings));
+        Baseline baseline = new Baseline(generatorSettings);
+        var selected = kinds.select(classes, baseline.crdNames(), warnings);
+        List<CustomResourceDefinition> crds = kinds.retainDeclared(
+                CrdGenerator.of(selected, sources::findForKind, descriptions, embeddedTypes, warnings));
         List<Permission> permissions = new ArrayList<>(collectPermissions(generatorSettings, classes, warnings));
         WebhookClasses webhooks = WebhookClasses.scan(classes, loader);
         boolean isStandalone = StandaloneChart.isNeeded(loader);
@@ -151,9 +149,19 @@ public final class Generation {
             }
             warnAboutGitOps(crds, sources, webhooks, warnings);
             new ManifestAndBundleWriter(generatorSettings, chart, warnings)
-                    .write(() -> WebhookClasses.loadAdmissionWebhooks(classes, loader));
+                    .write(() -> WebhookClasses.loadAdmissionWebhooks(classes, loader), baseline.upgradableRange(crds));
         }
-        return findBreakingChanges(generatorSettings, classes, crds, files);
+        List<BreakingChange> changes = baseline.changesTo(crds, operators);
+        List<BreakingChange> withoutStrictTypes = changes;
+        if (!changes.isEmpty() && Boolean.TRUE.equals(generatorSettings.strictEmbeddedTypes())) {
+            EmbeddedTypes lenient = new EmbeddedTypes(false, projectClasses);
+            withoutStrictTypes = baseline.changesTo(
+                    kinds.retainDeclared(
+                            CrdGenerator.of(selected, sources::findForKind, descriptions, lenient, any -> {})),
+                    operators);
+        }
+        baseline.update(crds, files, operators);
+        return new ChangeReport(embeddedTypes::nameAt).render(changes, Set.copyOf(withoutStrictTypes));
     }
 
     private static void warnAboutGitOps(
@@ -170,13 +178,6 @@ public final class Generation {
                 GitOpsWarnings.forConversionWebhook(crd).ifPresent(warnings);
             }
         }
-    }
-
-    private static Set<String> releasedCrdNames(GeneratorSettings settings) {
-        return Stream.ofNullable(settings.baseline())
-                .flatMap(baseline -> CrdFiles.read(new TextFileDirectory(baseline).read()).stream())
-                .map(crd -> crd.getMetadata().getName())
-                .collect(Collectors.toSet());
     }
 
     private static void validateCrds(
@@ -293,31 +294,5 @@ public final class Generation {
             StandaloneMode.addVariables(chart);
         }
         return chart;
-    }
-
-    private static List<String> findBreakingChanges(
-            GeneratorSettings settings,
-            List<Class<?>> classes,
-            List<CustomResourceDefinition> crds,
-            Map<String, String> files) {
-        if (settings.baseline() == null) {
-            return List.of();
-        }
-        TextFileDirectory baseline = new TextFileDirectory(settings.baseline());
-        Map<String, String> before = baseline.read();
-        List<OperatorPlan> operators = classes.stream()
-                .filter(type -> type.isAnnotationPresent(Operator.class))
-                .map(OperatorPlan::of)
-                .toList();
-        List<BreakingChange> changes = new ArrayList<>(BreakingChanges.between(CrdFiles.read(before), crds));
-        if (before.containsKey(OperatorBaseline.FILE_NAME)) {
-            changes.addAll(OperatorBaseline.changesSince(before.get(OperatorBaseline.FILE_NAME), operators));
-        }
-        if (settings.update()) {
-            Map<String, String> release = new HashMap<>(files);
-            release.put(OperatorBaseline.FILE_NAME, OperatorBaseline.serialize(operators));
-            baseline.write(release, CrdFiles::isGenerated);
-        }
-        return changes.stream().map(BreakingChange::toString).toList();
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,8 +34,8 @@ final class ManifestAndBundleWriter {
         this.warnings = warnings;
     }
 
-    /** @param webhooks returns the admission webhooks, as {@link OlmBundle} takes them */
-    void write(Supplier<List<?>> webhooks) {
+    /** @see OlmBundle#generate */
+    void write(Supplier<List<?>> webhooks, Optional<String> skipRange) {
         Path file = settings.manifestValues();
         String values = file != null && Files.exists(file) ? TextFileDirectory.readText(file) : "";
         Map<String, String> projectFiles =
@@ -50,7 +51,8 @@ final class ManifestAndBundleWriter {
                 "the OLM bundle",
                 "skipBundle",
                 !projectFiles.keySet().stream().allMatch(BundleExamples::isExample),
-                () -> OlmBundle.generate(new ChartRenderer(chartFiles), values, webhooks.get(), projectFiles));
+                () -> OlmBundle.generate(
+                        new ChartRenderer(chartFiles), values, webhooks.get(), projectFiles, skipRange));
     }
 
     /** The roles of a target have a directory of their own, so that they are not applied with the operator. */

@@ -7,7 +7,19 @@ package io.davit.generator.change;
  * @param problem the effect of the change
  * @param remedy what to do instead
  */
-public record BreakingChange(String location, String problem, String remedy) {
+public record BreakingChange(String location, String problem, String remedy, Impact impact) {
+
+    /** How much harm a change does, the most first. */
+    public enum Impact {
+        /** Data or objects are lost or become inaccessible. */
+        LOSS,
+        /** Only objects with certain values are rejected or get another default. */
+        RESTRICTION
+    }
+
+    BreakingChange(String location, String problem, String remedy) {
+        this(location, problem, remedy, Impact.LOSS);
+    }
 
     @Override
     public String toString() {

@@ -1,6 +1,7 @@
 package io.davit.generator.change;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.generator.change.BreakingChange.Impact;
 import io.davit.generator.crd.TypeLimits;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule;
@@ -44,7 +45,7 @@ final class SchemaComparison {
         String from = typeName(before);
         String to = typeName(after);
         if (!to.equals("any") && !isWider(from, to)) {
-            addChange(path, "changes from %s to %s".formatted(from, to), RENAME_REMEDY);
+            addLoss(path, "changes from %s to %s".formatted(from, to), RENAME_REMEDY);
             return;
         }
         compareFields(path, before, after);
@@ -71,7 +72,7 @@ final class SchemaComparison {
                         && before.decimalValue().compareTo(after.decimalValue()) == 0)) {
             return;
         }
-        addChange(
+        addRestriction(
                 path,
                 "changes its default from %s to %s, which changes the objects and manifests that omit it"
                         .formatted(Objects.toString(before, "none"), Objects.toString(after, "none")),
@@ -96,19 +97,19 @@ final class SchemaComparison {
             if (existing.containsKey(name)) {
                 compare(field, schema, existing.get(name));
             } else if (!preservesUnknownFields(after) && after.getAdditionalProperties() == null && !isStatus(field)) {
-                addChange(field, "was removed, so its stored values are pruned", KEEP_OR_ADD_VERSION_REMEDY);
+                addLoss(field, "was removed, so its stored values are pruned", KEEP_OR_ADD_VERSION_REMEDY);
             }
         });
         after.getRequired().stream()
                 .filter(name -> !before.getRequired().contains(name))
                 .filter(name ->
                         !existing.containsKey(name) || existing.get(name).getDefault() == null)
-                .forEach(name -> addChange(
+                .forEach(name -> addRestriction(
                         path + "." + name,
                         "is now required, so objects without it can no longer be updated",
                         "give it a @Default"));
         if (preservesUnknownFields(before) && !preservesUnknownFields(after)) {
-            addChange(path, "no longer preserves unknown fields", KEEP_OR_ADD_VERSION_REMEDY);
+            addLoss(path, "no longer preserves unknown fields", KEEP_OR_ADD_VERSION_REMEDY);
         }
     }
 
@@ -133,7 +134,7 @@ final class SchemaComparison {
                     before.getAdditionalProperties().getSchema(),
                     after.getAdditionalProperties().getSchema());
         } else if (!preservesUnknownFields(after)) {
-            addChange(path, "no longer accepts arbitrary keys", RENAME_REMEDY);
+            addLoss(path, "no longer accepts arbitrary keys", RENAME_REMEDY);
         }
     }
 
@@ -151,14 +152,15 @@ final class SchemaComparison {
         patterns(after)
                 .filter(pattern -> !TypeLimits.isImpliedByType(pattern))
                 .filter(pattern -> patterns(before).noneMatch(pattern::equals))
-                .forEach(pattern -> addChange(path, "must now match %s".formatted(pattern), FIX_STORED_OBJECTS_REMEDY));
+                .forEach(pattern ->
+                        addRestriction(path, "must now match %s".formatted(pattern), FIX_STORED_OBJECTS_REMEDY));
         after.getXKubernetesValidations().stream()
                 .filter(rule -> before.getXKubernetesValidations().stream()
                         .noneMatch(other -> other.getRule().equals(rule.getRule())))
                 .forEach(rule ->
-                        addChange(path, "has a new rule: " + formatForMessage(rule), FIX_STORED_OBJECTS_REMEDY));
+                        addRestriction(path, "has a new rule: " + formatForMessage(rule), FIX_STORED_OBJECTS_REMEDY));
         if (Boolean.TRUE.equals(before.getNullable()) && !Boolean.TRUE.equals(after.getNullable())) {
-            addChange(path, "no longer accepts null", FIX_STORED_OBJECTS_REMEDY);
+            addRestriction(path, "no longer accepts null", FIX_STORED_OBJECTS_REMEDY);
         }
         compareListType(path, before, after);
     }
@@ -170,13 +172,13 @@ final class SchemaComparison {
 
     private void compareEnums(String path, List<JsonNode> before, List<JsonNode> after) {
         if (before.isEmpty() && !after.isEmpty()) {
-            addChange(path, "now accepts only %s".formatted(formatForMessage(after)), FIX_STORED_OBJECTS_REMEDY);
+            addRestriction(path, "now accepts only %s".formatted(formatForMessage(after)), FIX_STORED_OBJECTS_REMEDY);
             return;
         }
         List<JsonNode> removed = new ArrayList<>(before);
         removed.removeAll(after);
         if (!removed.isEmpty() && !after.isEmpty()) {
-            addChange(path, "no longer accepts " + formatForMessage(removed), KEEP_OR_ADD_VERSION_REMEDY);
+            addRestriction(path, "no longer accepts " + formatForMessage(removed), KEEP_OR_ADD_VERSION_REMEDY);
         }
     }
 
@@ -190,7 +192,7 @@ final class SchemaComparison {
 
     private void compareMinimum(String path, String description, @Nullable Number before, @Nullable Number after) {
         if (after != null && (before == null || after.doubleValue() > before.doubleValue())) {
-            addChange(
+            addRestriction(
                     path,
                     "now requires a %s of at least %s".formatted(description, formatForMessage(after)),
                     FIX_STORED_OBJECTS_REMEDY);
@@ -199,7 +201,7 @@ final class SchemaComparison {
 
     private void compareMaximum(String path, String description, @Nullable Number before, @Nullable Number after) {
         if (after != null && (before == null || after.doubleValue() < before.doubleValue())) {
-            addChange(
+            addRestriction(
                     path,
                     "now requires a %s of at most %s".formatted(description, formatForMessage(after)),
                     FIX_STORED_OBJECTS_REMEDY);
@@ -215,7 +217,7 @@ final class SchemaComparison {
         String format = after.getFormat();
         boolean formatWasOmitted = before == null && "integer".equals(after.getType());
         if (format != null && !formatWasOmitted && !isWider(Objects.requireNonNullElse(before, ""), format)) {
-            addChange(path, "now requires the format %s".formatted(format), FIX_STORED_OBJECTS_REMEDY);
+            addRestriction(path, "now requires the format %s".formatted(format), FIX_STORED_OBJECTS_REMEDY);
         }
     }
 
@@ -232,12 +234,19 @@ final class SchemaComparison {
             String description = type.equals("map")
                     ? "element with the same " + String.join(" and ", after.getXKubernetesListMapKeys())
                     : "element";
-            addChange(path, "now rejects a duplicate %s".formatted(description), FIX_STORED_OBJECTS_REMEDY);
+            addRestriction(path, "now rejects a duplicate %s".formatted(description), FIX_STORED_OBJECTS_REMEDY);
         }
     }
 
-    private void addChange(String path, String problem, String remedy) {
-        changes.add(new BreakingChange(
-                path.isEmpty() ? versionLocation : versionLocation + " " + path.substring(1), problem, remedy));
+    private void addLoss(String path, String problem, String remedy) {
+        changes.add(new BreakingChange(locationOf(path), problem, remedy, Impact.LOSS));
+    }
+
+    private void addRestriction(String path, String problem, String remedy) {
+        changes.add(new BreakingChange(locationOf(path), problem, remedy, Impact.RESTRICTION));
+    }
+
+    private String locationOf(String path) {
+        return path.isEmpty() ? versionLocation : versionLocation + " " + path.substring(1);
     }
 }

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Converts names and versions to the formats that Helm requires. */
-final class ChartNames {
+public final class ChartNames {
 
     private static final Pattern VERSION_PATTERN =
             Pattern.compile("(\\d{1,9})(?:\\.(\\d{1,9}))?(?:\\.(\\d{1,9}))?[-.]?(.*)");
@@ -23,7 +23,7 @@ final class ChartNames {
      * Returns a semantic version: {@code 1.2} becomes {@code 1.2.0}, and {@code 1.2.3.Final} becomes {@code
      * 1.2.3-Final}.
      */
-    static String toSemanticVersion(String rawVersion) {
+    public static String toSemanticVersion(String rawVersion) {
         Matcher parts = VERSION_PATTERN.matcher(rawVersion);
         if (!parts.matches()) {
             return "0.0.0" + toVersionSuffix(rawVersion);

@@ -50,8 +50,7 @@ final class ClusterServiceVersion {
         tree.putObject("metadata")
                 .put("name", name + ".v" + version)
                 .putObject("annotations")
-                .put("capabilities", "Basic Install")
-                .put("olm.skipRange", "<" + version);
+                .put("capabilities", "Basic Install");
         spec = tree.putObject("spec")
                 .put("displayName", name)
                 .put("description", chart.metadata("description").isEmpty() ? name : chart.metadata("description"))
@@ -75,6 +74,10 @@ final class ClusterServiceVersion {
     /** Returns whether OLM creates this object from the ClusterServiceVersion. */
     boolean contains(JsonNode object) {
         return embeddedObjects.contains(object);
+    }
+
+    void allowUpgradesFrom(String range) {
+        tree.withObject("/metadata/annotations").put("olm.skipRange", range.toLowerCase(Locale.ROOT));
     }
 
     void addExamples(Map<String, String> files) {

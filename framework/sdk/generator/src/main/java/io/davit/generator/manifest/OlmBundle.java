@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -68,10 +69,15 @@ public final class OlmBundle {
      * @param webhooks the admission webhooks, each with its {@code path}, whether it {@code mutates}, and the {@code webhook} entry
      * @param projectFiles the project's files: {@code clusterserviceversion.yaml} and {@code metadata/annotations.yaml} are JSON merge
      *     patches, {@code examples/} has example resources, and others are added
+     * @param skipRange the releases that OLM may upgrade directly to this one
      * @throws IllegalArgumentException if OLM cannot install what the chart does
      */
     public static Map<String, String> generate(
-            ChartRenderer chart, String values, List<?> webhooks, Map<String, String> projectFiles) {
+            ChartRenderer chart,
+            String values,
+            List<?> webhooks,
+            Map<String, String> projectFiles,
+            Optional<String> skipRange) {
         String namespace = PlainManifests.defaultNamespace(chart);
         // OLM installs only operators of its own cluster.
         String mode = chart.fileContent("values.yaml").contains("\nstandalone:\n")
@@ -88,6 +94,7 @@ public final class OlmBundle {
         List<ObjectNode> objects = new ArrayList<>(RenderedObjects.prepareForInstall(templates.values()));
 
         ClusterServiceVersion csv = new ClusterServiceVersion(chart, objects);
+        skipRange.ifPresent(csv::allowUpgradesFrom);
         csv.addExamples(projectFiles);
         if (servesWebhooks) {
             List<Object> converted =

@@ -12,7 +12,9 @@ import io.davit.operator.Operator;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.model.annotation.Group;
@@ -23,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -94,6 +97,54 @@ class ApiChecksTest {
         private static final long serialVersionUID = 1;
 
         public record Spec(String holder) {}
+    }
+
+    @Group("example.org")
+    @Version("v1")
+    @Kind("Note")
+    public static class PodNote extends CustomResource<PodNote.Spec, Void> implements Namespaced {
+        private static final long serialVersionUID = 1;
+
+        public record Spec(@Default("3") Integer copies, PodTemplateSpec pod, Container sidecar) {}
+    }
+
+    @Group("example.org")
+    @Version("v1")
+    @Kind("Note")
+    public static class FormerPodNote extends CustomResource<FormerPodNote.Spec, Void> implements Namespaced {
+        private static final long serialVersionUID = 1;
+
+        public record Spec(Integer copies, PodTemplateSpec pod, Container sidecar, String text, String title) {}
+    }
+
+    public static class Salted {
+        private String salt = "";
+
+        public String getSalt() {
+            return salt;
+        }
+    }
+
+    @Group("example.org")
+    @Version("v1")
+    @Kind("Note")
+    public static class GetterNote extends CustomResource<GetterNote.Spec, Void> implements Namespaced {
+        private static final long serialVersionUID = 1;
+
+        public record Spec(Salted salted, IntSummaryStatistics library) {}
+    }
+
+    @Group("example.org")
+    @Version("v1")
+    @Kind("Note")
+    public static class ComputedNote extends CustomResource<ComputedNote.Spec, Void> implements Namespaced {
+        private static final long serialVersionUID = 1;
+
+        public record Spec(String text) {
+            public int getLength() {
+                return text.length();
+            }
+        }
     }
 
     @Operator
@@ -227,6 +278,54 @@ class ApiChecksTest {
                 .isEqualTo("TCP");
         assertThat(directory.resolve("META-INF/davit/strict-embedded-types.json"))
                 .hasContent("{\"" + CronJob.class.getName() + "\":true}");
+    }
+
+    @Test
+    void aPodTemplateNeedsOnlyWhatAMergeCannotSupply() throws IOException {
+        settings.put("strictEmbeddedTypes", "true");
+        generate(PodNote.class);
+
+        JsonNode spec =
+                crd("notes.example.org").at("/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties");
+        JsonNode pod = spec.at("/pod/properties/spec");
+        JsonNode container = pod.at("/properties/containers/items");
+        assertThat(pod.path("required")).isEmpty();
+        assertThat(container.path("required")).map(JsonNode::asText).containsExactly("name");
+        assertThat(container.findValue("httpGet").path("required")).isEmpty();
+        assertThat(container.at("/properties/volumeMounts/items/required"))
+                .map(JsonNode::asText)
+                .containsExactly("mountPath");
+        assertThat(container.findValue("secretKeyRef").path("required"))
+                .map(JsonNode::asText)
+                .containsExactly("key");
+        assertThat(spec.path("sidecar").findValue("httpGet").path("required"))
+                .map(JsonNode::asText)
+                .containsExactly("port");
+    }
+
+    @Test
+    void rejectsAGetterOnlyIfJacksonCannotSetItAndTheClassCanBeChanged() throws IOException {
+        generate(GetterNote.class);
+
+        assertThat(crd("notes.example.org").findValue("salt").path("type").asText())
+                .isEqualTo("string");
+        assertThat(warnings).singleElement().asString().contains("spec.library.average", "@SchemaSwap");
+        assertThatThrownBy(() -> generate(ComputedNote.class))
+                .hasMessageContaining("spec.length: Spec has a getter but no way to set it");
+    }
+
+    @Test
+    void groupsChangesByCauseWithTheLossesFirst() throws IOException {
+        settings.putAll(Map.of("update", "true", "strictEmbeddedTypes", "false"));
+        generate(FormerPodNote.class);
+        settings.put("strictEmbeddedTypes", "true");
+
+        assertThat(generate(PodNote.class))
+                .map(line -> line.replaceAll("\\d+ fields", "N fields"))
+                .containsExactly(
+                        "each of notes.example.org v1 spec.text, spec.title was removed, so its stored values are pruned; keep it, or add a version",
+                        "notes.example.org v1 spec.copies changes its default from none to 3, which changes the objects and manifests that omit it; keep it, or add a version",
+                        "strictEmbeddedTypes adds the required fields, list keys and defaults of Kubernetes types to notes.example.org v1 spec.pod (N fields), spec.sidecar (N fields); fix the stored objects first, or set it to false");
     }
 
     @Test

@@ -619,6 +619,25 @@ class GenerationTest {
     }
 
     @Test
+    void olmBundleSkipsOnlyTheReleasesThatTheBaselineAllows() throws IOException {
+        String bundle = "bundle/manifests/web-pages.clusterserviceversion.yaml";
+        String skipRange = "/metadata/annotations/olm.skipRange";
+        generate();
+        assertThat(parseYaml(readProjectFile(bundle)).at(skipRange).asText()).isEqualTo("<1.2.0");
+
+        writeProjectFile(
+                "baseline/webpages.yml", readProjectFile(WEB_PAGES_CRD_FILE).replace("name: v1\n", "name: v1alpha1\n"));
+        settings.put("update", "true");
+        generate();
+        assertThat(parseYaml(readProjectFile(bundle)).at(skipRange).isMissingNode())
+                .isTrue();
+
+        settings.put("version", "1.3");
+        generate();
+        assertThat(parseYaml(readProjectFile(bundle)).at(skipRange).asText()).isEqualTo(">=1.2.0 <1.3.0");
+    }
+
+    @Test
     void olmBundleHasAnExampleOfEachKind() throws IOException {
         copyClasses("io.davit.generator.samples.tenant.Tenants");
         writeProjectFile(

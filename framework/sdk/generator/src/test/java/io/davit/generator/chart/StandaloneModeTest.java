@@ -14,6 +14,7 @@ import io.davit.generator.template.ChartRenderer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -121,7 +122,7 @@ class StandaloneModeTest {
         assertThat(manifests.get("volumes.yaml")).contains("kind: PersistentVolumeClaim");
         assertThat(manifests.get("operator.yaml")).doesNotContain("kind: PersistentVolumeClaim");
 
-        assertThat(OlmBundle.generate(new ChartRenderer(chart), "", List.of(), Map.of()))
+        assertThat(OlmBundle.generate(new ChartRenderer(chart), "", List.of(), Map.of(), Optional.empty()))
                 .containsKey("manifests/cronjobs.batch.example.com.customresourcedefinition.yaml");
     }
 
