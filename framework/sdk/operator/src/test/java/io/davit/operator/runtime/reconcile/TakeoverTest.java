@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,6 +73,19 @@ class TakeoverTest {
         @Reported
         Site.Status status(Site site) {
             return new Site.Status(site.getSpec().note(), null);
+        }
+    }
+
+    @Operator(name = "sites", selector = "!former", formerFieldManagers = "reconciler")
+    record Migrations() {
+        @Related
+        Ref<Secret> db(Site site) {
+            return Ref.to("db");
+        }
+
+        @Desired(once = true, awaited = false)
+        Job migration(Site site, @RestartOnChange Secret db) {
+            return job(site);
         }
     }
 
@@ -145,6 +159,22 @@ class TakeoverTest {
         takeOver("blue");
 
         assertThat(template().getMetadata().getAnnotations()).containsOnlyKeys("sites/checksum");
+    }
+
+    @Test
+    void keepsAJobThatRunsOnce() {
+        applyAsFormer(job(namespace.get(Site.class, "a")));
+        Job before = namespace.get(Job.class, "a");
+        namespace.patch(Site.class, "a", "metadata: {labels: null}");
+
+        operator.start(new Migrations());
+        operator.reconcileOrRetry("a");
+        operator.settle("a");
+
+        Job after = namespace.get(Job.class, "a");
+        assertThat(after.getMetadata().getAnnotations()).containsKey("sites/adopted-template");
+        assertThat(after.getMetadata().getUid()).isEqualTo(before.getMetadata().getUid());
+        assertThat(after.getSpec()).isEqualTo(before.getSpec());
     }
 
     @ParameterizedTest
@@ -305,6 +335,11 @@ class TakeoverTest {
                 .getFirst()
                 .setEnv(List.of(new EnvVar(site.getSpec().note(), "true", null)));
         return deployment;
+    }
+
+    private static Job job(Site site) {
+        return Template.of("spec: {template: {spec: %s}}".formatted(site.podSpec("restartPolicy: Never")))
+                .as(Job.class);
     }
 
     private static ConfigMap configMap(String color) {
