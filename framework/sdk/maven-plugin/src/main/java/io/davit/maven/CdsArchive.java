@@ -23,6 +23,9 @@ import java.util.stream.Collectors;
 /**
  * The CDS archive of some JARs for one JDK. A test run records the classes that it loads, a background process archives
  * them, and later runs map the archive instead of loading them.
+ *
+ * <p>A server that outlives the tests would save more time, but tests share its clock and read its store in the same
+ * JVM. An AOT cache is rejected as soon as a class comes from a directory.
  */
 final class CdsArchive {
 

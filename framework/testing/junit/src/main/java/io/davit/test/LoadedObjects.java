@@ -16,6 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The saved objects that a test has loaded. The operators are stopped while they are written, so that none sees a part of
  * them. The cluster's controllers stay stopped, because they would collect, reschedule or heal them.
+ *
+ * <p>They are written directly into the store, because an operator's decisions depend on fields that no client can set,
+ * such as UIDs, generations and managed fields.
  */
 final class LoadedObjects {
 

@@ -29,6 +29,9 @@ import org.springframework.beans.factory.DisposableBean;
  * The service account that the operators of a test class run as, with the roles that their chart would give it.
  *
  * <p>It lives outside of the test's namespace, as a chart's may: when that namespace is deleted, the operators still have finalizers to handle.
+ *
+ * <p>An operator that had all permissions in its tests would fail only after its installation, because the chart's
+ * rules come from method signatures, which do not show what a bean does with its own client.
  */
 final class OperatorServiceAccount implements DisposableBean {
 

@@ -6,7 +6,12 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import org.springframework.test.context.MergedContextConfiguration;
 
-/** The pool of processes for runs: one left by an earlier run, and new ones prepared for a start and a restart. */
+/**
+ * The pool of processes for runs: one left by an earlier run, and new ones prepared for a start and a restart.
+ *
+ * <p>Processes are reused because starting one takes longer than most tests. The runs without faults get new ones,
+ * since they identify what is random.
+ */
 final class ProcessPool implements AutoCloseable {
 
     private static final int PREPARED_PROCESS_COUNT = 2;

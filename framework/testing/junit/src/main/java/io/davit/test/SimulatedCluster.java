@@ -16,6 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * The embedded cluster during one simulation. It has new controllers, which remember no earlier simulation, and closing
  * it undoes every write. The cluster's usual controllers must be stopped.
+ *
+ * <p>A new API server for each simulation would lack the test's CRDs and roles, and the clients of the author's fakes
+ * would point to another cluster.
  */
 final class SimulatedCluster implements AutoCloseable {
 

@@ -7,7 +7,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Generates CustomResourceDefinitions from an application's classes. */
+/**
+ * Generates CustomResourceDefinitions from an application's classes.
+ *
+ * <p>It reads fabric8's annotations, but does not use fabric8's generator. Rejecting the values that a class cannot
+ * deserialize needs the Java type and the annotations of each field, which a generated CRD no longer has.
+ */
 public final class CrdGenerator {
 
     private CrdGenerator() {}

@@ -15,7 +15,12 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the constraints and the checks of a webhook for one object, and collects what they report. */
+/**
+ * Runs the constraints and the checks of a webhook for one object, and collects what they report.
+ *
+ * <p>Existing violations become warnings only in an update of the metadata. A check throws at its first violation,
+ * behind which a change of the spec could hide a new one.
+ */
 final class Validation {
     private static final Logger LOG = LoggerFactory.getLogger(Validation.class);
 

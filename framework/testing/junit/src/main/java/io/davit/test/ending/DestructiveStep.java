@@ -5,6 +5,8 @@ import java.util.List;
 /**
  * A step that can lose data without showing in the final state.
  *
+ * <p>Only such steps are counted, because comparing all writes would reject every correct retry.
+ *
  * @param group the kind, or the field of a fake, as in {@link Item}
  * @param path the affected field, or empty for the whole item
  * @param effect such as {@code was replaced}

@@ -16,6 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Applies some fields of objects that others manage. Each resource and component has its own field manager, so that
  * several of them can own different fields of one object.
+ *
+ * <p>The fields are never released. Server-side apply would remove them, and a PVC without a size is worse than a stale
+ * value.
  */
 public final class PartialApplier {
 

@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A request names the resource's UID. Someone who can make the operator fetch a URL therefore learns nothing about
  * resources that they cannot read.
+ *
+ * <p>Reviewing the callers' tokens instead would hand those to the operator, and fail for users with client
+ * certificates.
  */
 public final class ExplainServer implements AutoCloseable {
 

@@ -13,6 +13,8 @@ import org.springframework.context.SmartLifecycle;
  *
  * <p>The serial collector, which the JVM selects in a small container, expands the old generation up to its maximum before
  * it collects it. Any operator would eventually occupy its whole heap. Other collectors are left alone.
+ *
+ * <p>G1 can collect periodically, but needs more native memory and CPU time.
  */
 public final class HeapShrinker implements SmartLifecycle {
 

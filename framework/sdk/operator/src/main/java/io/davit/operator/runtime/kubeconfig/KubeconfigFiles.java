@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Merged kubeconfig files. The first file to define an entry or the current context wins, and a relative path is
  * resolved against the file that contains it.
  *
+ * <p>fabric8's reader ignores {@code as} and {@code tokenFile}, and its parse errors quote the file. A client that
+ * ignores {@code as} acts with more permissions than kubectl.
+ *
  * @see <a
  *     href="https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/#merging-kubeconfig-files">Merging
  *     kubeconfig files</a>

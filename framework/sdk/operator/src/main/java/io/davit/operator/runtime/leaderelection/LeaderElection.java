@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * <p>Expiry is measured with a local monotonic clock from when a renewal was observed, so clock skew never produces two
  * leaders. A leader that was paused or partitioned steps down by itself, and leads again once it reacquires the Lease.
  *
+ * <p>fabric8's leader election compares the Lease's timestamp with the local clock, and java-operator-sdk exits the JVM
+ * when the Lease is lost. A Spring application must survive both clock skew and an outage of the API server.
+ *
  * @see <a href="https://kubernetes.io/docs/concepts/architecture/leases/">Leases</a>
  */
 public final class LeaderElection implements Leadership {

@@ -15,6 +15,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The leadership of a process outside the cluster, which has no Lease of its own. It leads only while no installation
  * of its operators is running, because an older or newer build would undo that installation's work.
+ *
+ * <p>A Lease in the developer's namespace would not exclude the installed operator.
  */
 public final class OutOfClusterLeadership implements Leadership {
     private static final Logger LOG = LoggerFactory.getLogger(OutOfClusterLeadership.class);

@@ -18,7 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
-/** The HTTP server for probes and metrics. It starts before the operators, and stops after them. */
+/**
+ * The HTTP server for probes and metrics. It starts before the operators, and stops after them.
+ *
+ * <p>It runs on Vert.x, which fabric8 needs anyway. WebFlux would add a second HTTP stack to the process.
+ */
 final class ManagementServer implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(ManagementServer.class);

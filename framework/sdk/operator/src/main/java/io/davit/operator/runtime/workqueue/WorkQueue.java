@@ -12,6 +12,9 @@ import java.util.function.Consumer;
 /**
  * A work queue with client-go's semantics: keys are deduplicated, different keys are processed concurrently, and one
  * key never is.
+ *
+ * <p>It keeps no state about a resource that a deletion could invalidate. java-operator-sdk's event processor can lose
+ * a resource that is deleted and recreated while its reconcile is queued.
  */
 public final class WorkQueue<K> implements QueueMeters.Queue {
 

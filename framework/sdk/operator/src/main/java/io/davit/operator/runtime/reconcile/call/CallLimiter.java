@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Changes go before resyncs, and namespaces take turns. The last fifth of the slots is only for namespaces that
  * have none, so that the hung calls of one tenant do not stop the others.
+ *
+ * <p>A semaphore inside the call would use up its timeout, and would record the intent for a call that has not begun.
  */
 public final class CallLimiter {
     private static final int RESERVED_SHARE = 5;

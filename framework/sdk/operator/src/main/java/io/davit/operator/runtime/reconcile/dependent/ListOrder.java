@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 /**
  * Gives the lists in a workload's spec the order that they have in the live object, unless that would change their
  * meaning. {@code Map.of} and {@code Set.of} iterate in another order in each JVM, and a new order restarts all pods.
+ *
+ * <p>Sorting would be simpler, but would restart the pods of every existing workload once.
  */
 final class ListOrder {
 
