@@ -1,5 +1,6 @@
 package io.davit.pki;
 
+import io.davit.model.x509.SingleCertificateKeyManager;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -73,7 +74,11 @@ public final class ClientTls {
             throws GeneralSecurityException {
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(
-                clientCredential == null ? null : new KeyManager[] {new SingleCertificateKeyManager(clientCredential)},
+                clientCredential == null
+                        ? null
+                        : new KeyManager[] {
+                            new SingleCertificateKeyManager(clientCredential.key(), clientCredential.chain())
+                        },
                 trustManagers,
                 null);
         return tls;

@@ -1,6 +1,7 @@
 package io.davit.pki;
 
 import io.davit.model.x509.CertificateParser;
+import io.davit.model.x509.PrivateKeyParser;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -8,8 +9,6 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPublicKey;
-import java.security.spec.InvalidKeySpecException;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -28,11 +27,7 @@ public final class Pem {
     private static final Base64.Encoder BASE64_ENCODER = Base64.getMimeEncoder(64, new byte[] {'\n'});
     private static final String PKCS8_KEY_LABEL = "PRIVATE KEY";
     private static final String RSA_KEY_LABEL = "RSA PRIVATE KEY";
-    private static final String EC_KEY_LABEL = "EC PRIVATE KEY";
     private static final String PUBLIC_KEY_LABEL = "PUBLIC KEY";
-
-    /** Davit's own algorithms come first. */
-    private static final List<String> KEY_ALGORITHMS = List.of("EC", "RSA", "EdDSA");
 
     private Pem() {}
 
@@ -70,18 +65,7 @@ public final class Pem {
     }
 
     static PrivateKey decodePrivateKey(byte[] text) throws GeneralSecurityException {
-        String pem = new String(text, StandardCharsets.US_ASCII);
-        try {
-            Optional<byte[]> curve = decodeBlock(EC_KEY_LABEL, pem);
-            byte[] encoded = curve.isPresent()
-                    ? EcKey.toPkcs8(curve.get())
-                    : decodeBlock(PKCS8_KEY_LABEL, pem)
-                            .or(() -> decodeBlock(RSA_KEY_LABEL, pem).map(RsaKey::toPkcs8))
-                            .orElseThrow(() -> new GeneralSecurityException("no PKCS #8, RSA or EC private key found"));
-            return decodePrivateKey(new PKCS8EncodedKeySpec(encoded));
-        } catch (IllegalArgumentException e) {
-            throw new GeneralSecurityException("the private key is not base64", e);
-        }
+        return PrivateKeyParser.parse(text);
     }
 
     static String encodePublicKeys(Collection<RSAPublicKey> keys) {
@@ -110,18 +94,6 @@ public final class Pem {
         return from < 0 || to < from
                 ? Optional.empty()
                 : Optional.of(Base64.getMimeDecoder().decode(pem.substring(from + start.length(), to)));
-    }
-
-    private static PrivateKey decodePrivateKey(PKCS8EncodedKeySpec encoded) throws GeneralSecurityException {
-        InvalidKeySpecException wrong = new InvalidKeySpecException("unsupported private key type");
-        for (String algorithm : KEY_ALGORITHMS) {
-            try {
-                return KeyFactory.getInstance(algorithm).generatePrivate(encoded);
-            } catch (InvalidKeySpecException e) {
-                wrong.addSuppressed(e);
-            }
-        }
-        throw wrong;
     }
 
     private static String encodeBlock(String label, byte[] encoded) {

@@ -66,7 +66,8 @@ class KubeconfigTest {
                         .parsePrivateKey()
                         .toASN1Primitive()
                         .getEncoded());
-        assertThat(RsaKey.toPkcs8(bare)).isEqualTo(key.getEncoded());
+        assertThat(Pem.decodePrivateKey(Pem.encodeClientKey(key).getBytes(StandardCharsets.US_ASCII)))
+                .isEqualTo(key);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.davit.pki;
+package io.davit.model.x509;
 
 import java.net.Socket;
 import java.security.Principal;
@@ -14,26 +14,24 @@ import org.jspecify.annotations.Nullable;
  * Presents one certificate: as a client to servers that accept its issuer, and as a server to all clients. The JDK's
  * key manager needs a key store, which takes 20,000 hash rounds to encrypt and decrypt the key.
  */
-final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
+public final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
 
     private static final String KEY_ALIAS = "user";
 
-    private final Credential credential;
+    private final PrivateKey key;
+    private final List<X509Certificate> chain;
 
-    SingleCertificateKeyManager(Credential credential) {
-        this.credential = credential;
+    /** @param chain starts with the key's certificate */
+    public SingleCertificateKeyManager(PrivateKey key, List<X509Certificate> chain) {
+        this.key = key;
+        this.chain = List.copyOf(chain);
     }
 
     private @Nullable String chooseAlias(List<String> keyTypes, Principal @Nullable [] issuers) {
         boolean accepted = issuers == null
                 || issuers.length == 0
-                || credential.chain().stream()
-                        .anyMatch(each -> Arrays.asList(issuers).contains(each.getIssuerX500Principal()));
-        return accepted
-                        && keyTypes.contains(
-                                credential.certificate().getPublicKey().getAlgorithm())
-                ? KEY_ALIAS
-                : null;
+                || chain.stream().anyMatch(each -> Arrays.asList(issuers).contains(each.getIssuerX500Principal()));
+        return accepted && keyTypes.contains(chain.getFirst().getPublicKey().getAlgorithm()) ? KEY_ALIAS : null;
     }
 
     @Override
@@ -71,11 +69,11 @@ final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
 
     @Override
     public X509Certificate[] getCertificateChain(String alias) {
-        return credential.chain().toArray(X509Certificate[]::new);
+        return chain.toArray(X509Certificate[]::new);
     }
 
     @Override
     public PrivateKey getPrivateKey(String alias) {
-        return credential.key();
+        return key;
     }
 }
