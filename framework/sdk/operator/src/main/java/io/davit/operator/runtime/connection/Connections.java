@@ -1,10 +1,12 @@
 package io.davit.operator.runtime.connection;
 
+import io.davit.operator.runtime.api.ClientVariant;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 import io.fabric8.kubernetes.client.utils.Utils;
 import io.micrometer.observation.ObservationRegistry;
@@ -48,6 +50,11 @@ public final class Connections {
                 .build();
     }
 
+    /** Returns a client that reports a 429 response instead of waiting for its delay. It shares the original's connections. */
+    public static KubernetesClient withoutRetryAfter(KubernetesClient client) {
+        return ClientVariant.derive(client, RetryAfter.INTERCEPTOR_NAME, new Interceptor() {});
+    }
+
     /** A factory, because callers replace the builder's one consumer with their own. */
     private record InterceptingFactory(HttpClient.Factory delegate) implements HttpClient.Factory {
         @Override
@@ -57,7 +64,8 @@ public final class Connections {
 
         @Override
         public HttpClient.Builder newBuilder(Config config) {
-            return withInterceptors(delegate.newBuilder(config));
+            HttpClient.Builder builder = delegate.newBuilder(config);
+            return withInterceptors(builder);
         }
 
         private static HttpClient.Builder withInterceptors(HttpClient.Builder builder) {
@@ -68,6 +76,11 @@ public final class Connections {
 
     /** Returns the application's own HTTP client factory, or else one that prefers HTTP/2. */
     public static HttpClient.Factory httpClientFactory(Config config) {
+        HttpClient.Factory factory = transportFor(config);
+        return ClientCertificateFactory.appliesTo(config) ? new ClientCertificateFactory(factory) : factory;
+    }
+
+    private static HttpClient.Factory transportFor(Config config) {
         HttpClient.Factory factory = HttpClientUtils.getHttpClientFactory();
         if (!factory.getClass().getName().equals(DEFAULT_FACTORY_CLASS_NAME)) {
             return factory;
