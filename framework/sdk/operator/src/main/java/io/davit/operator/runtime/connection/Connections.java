@@ -2,6 +2,7 @@ package io.davit.operator.runtime.connection;
 
 import io.davit.operator.runtime.api.ClientVariant;
 import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.kubeconfig.PluginAuthentication;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -65,6 +66,7 @@ public final class Connections {
         @Override
         public HttpClient.Builder newBuilder(Config config) {
             HttpClient.Builder builder = delegate.newBuilder(config);
+            PluginAuthentication.addTo(builder, config);
             return withInterceptors(builder);
         }
 

@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -25,6 +26,7 @@ final class CredentialCache {
     private final Clock clock;
     private final AtomicReference<@Nullable CachedCredentials> cached = new AtomicReference<>();
     private volatile KubeconfigUser user;
+    private @Nullable CompletableFuture<UserCredentials> renewal;
 
     /** Held during I/O, where a monitor would pin a virtual thread on Java 21. */
     private final Lock lock = new ReentrantLock();
@@ -45,7 +47,7 @@ final class CredentialCache {
         lock.lock();
         try {
             CachedCredentials current = cached.get();
-            if (current != null && clock.instant().isBefore(current.expiresAt())) {
+            if (current != null && isValid(current)) {
                 return current.credentials();
             }
             if (current != null) {
@@ -57,6 +59,29 @@ final class CredentialCache {
         } finally {
             lock.unlock();
         }
+    }
+
+    private boolean isValid(CachedCredentials credentials) {
+        return clock.instant().isBefore(credentials.expiresAt());
+    }
+
+    /** Like {@link #get}, but does not block. Concurrent callers share one renewal. */
+    CompletableFuture<UserCredentials> getAsync() {
+        return cached.get() instanceof CachedCredentials current && isValid(current)
+                ? CompletableFuture.completedFuture(current.credentials())
+                : renew().copy();
+    }
+
+    private synchronized CompletableFuture<UserCredentials> renew() {
+        if (renewal == null || renewal.isDone()) {
+            renewal = CompletableFuture.supplyAsync(this::get, Thread::startVirtualThread);
+        }
+        return renewal;
+    }
+
+    /** Returns the credentials that were last obtained, even if they have expired. Does not block. */
+    Optional<UserCredentials> last() {
+        return Optional.ofNullable(cached.get()).map(CachedCredentials::credentials);
     }
 
     private CachedCredentials load(@Nullable CachedCredentials current) {

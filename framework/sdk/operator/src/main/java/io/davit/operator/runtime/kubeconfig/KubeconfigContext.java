@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -79,7 +80,16 @@ public final class KubeconfigContext {
         return credentialCache.get();
     }
 
-    /** Reports a 401 response, so that the next call of {@link #credentialCache} obtains new ones. Does not block. */
+    /** Like {@link #credentials}, but does not block. */
+    public CompletableFuture<UserCredentials> credentialsAsync() {
+        return credentialCache.getAsync();
+    }
+
+    Optional<UserCredentials> lastCredentials() {
+        return credentialCache.last();
+    }
+
+    /** Reports a 401 response, so that the next call of {@link #credentials} obtains new ones. Does not block. */
     public void onUnauthorized(UserCredentials rejected) {
         credentialCache.expire(rejected);
     }

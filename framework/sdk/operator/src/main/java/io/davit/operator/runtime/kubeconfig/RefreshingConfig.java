@@ -8,16 +8,22 @@ import io.fabric8.kubernetes.api.model.NamedCluster;
 import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.api.model.NamedContextBuilder;
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** fabric8's configuration for a context. Its client calls {@link #refresh} every minute and after a 401 response. */
+/**
+ * fabric8's configuration for a context. Without {@link PluginAuthentication}, its client calls {@link #refresh} every
+ * minute and after a 401 response.
+ */
 final class RefreshingConfig extends Config {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefreshingConfig.class);
@@ -95,14 +101,27 @@ final class RefreshingConfig extends Config {
         return user;
     }
 
+    /** Returns the interceptor for a credential plugin, unless other credentials take its place. */
+    Optional<Interceptor> pluginAuthentication() {
+        boolean overridden = getOauthToken() != null
+                || getOauthTokenProvider() != null
+                || getUsername() != null
+                || !Objects.equals(getAutoOAuthToken(), emptyToNull(credentials.token()));
+        return context.user().hasExecPlugin() && !context.user().hasAuthProvider() && !overridden
+                ? Optional.of(new PluginAuthentication(context))
+                : Optional.empty();
+    }
+
     @Override
     public Config refresh() {
         if (credentials.token().isEmpty() && !context.user().hasAuthProvider()) {
             // fabric8 replaces only tokens, and without one it calls this method for every request.
             return this;
         }
-        // fabric8 does not tell whether the server has rejected the credentials.
-        context.onUnauthorized(credentials);
+        if (!context.user().hasExecPlugin()) {
+            // fabric8 does not tell whether the server has rejected the credentials, but files are cheap to read.
+            context.onUnauthorized(credentials);
+        }
         try {
             RefreshingConfig refreshed = new RefreshingConfig(context, overrides);
             credentials = refreshed.credentials;
