@@ -321,9 +321,9 @@
   correct: "!metadata().isTrusted(object, resource)"
   faulty: "resource == null"
 - name: forbidden-namespace-is-available
-  file: reconcile/placement/TargetConnection
-  correct: "return forbidden.isEmpty()"
-  faulty: "return true"
+  file: informer/SharedInformer
+  correct: "reflector.isFailing() && reflector.problem()"
+  faulty: "!reflector.isForbidden() && reflector.isFailing() && reflector.problem()"
 - name: silent-target-is-not-probed
   file: reconcile/placement/TargetConnection
   correct: "platform.nanoTime() - probedAt >= PROBE_INTERVAL.toNanos()"

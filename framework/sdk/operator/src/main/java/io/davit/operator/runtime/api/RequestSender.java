@@ -194,7 +194,7 @@ record RequestSender(
         CompletableFuture<HttpResponse<B>> response = http.sendAsync(
                 request.timeout(idleTimeout.toMillis(), TimeUnit.MILLISECONDS).build(), body);
         try {
-            return supervisor.await(response, timeout.plusSeconds(1));
+            return supervisor.await(path, response, timeout.plusSeconds(1));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new KubernetesClientException(method + " " + path + " was interrupted", e);

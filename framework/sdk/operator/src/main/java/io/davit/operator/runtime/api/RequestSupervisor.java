@@ -14,7 +14,8 @@ public interface RequestSupervisor {
     /** Called before a watch is opened, which it prevents by throwing. */
     default void beforeWatch() {}
 
-    default <T> T await(CompletableFuture<T> response, Duration timeout)
+    /** Waits for the response to the request for a path. */
+    default <T> T await(String path, CompletableFuture<T> response, Duration timeout)
             throws InterruptedException, ExecutionException, TimeoutException {
         return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.informer;
 
+import io.davit.operator.Waiting;
 import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
 import io.davit.operator.cache.ObjectChange;
@@ -41,6 +42,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
     private static final String LABEL_INDEX_NAME = "label";
 
     private final SharedInformer<T> sharedInformer;
+    private final boolean inTarget;
     private final Map<String, Index<T>> indexes = new ConcurrentHashMap<>();
     private final RecentWrites<T> recentWrites;
     private final List<Consumer<ObjectChange<T>>> listeners = new CopyOnWriteArrayList<>();
@@ -50,7 +52,8 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
     /** @param id identifies the index in the shared informer, where names of different controllers could collide */
     private record Index<T>(String id, Function<? super T, List<String>> keys) {}
 
-    InformerCache(SharedInformer<T> sharedInformer) {
+    InformerCache(SharedInformer<T> sharedInformer, boolean inTarget) {
+        this.inTarget = inTarget;
         this.sharedInformer = sharedInformer;
         this.recentWrites = new RecentWrites<>(sharedInformer::lastSyncResourceVersion);
         sharedInformer.onChange(this::handleChange);
@@ -261,9 +264,34 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
         return sharedInformer.staleReason();
     }
 
-    /** Returns why the cache is stale, if its watch has failed repeatedly. A cache that is still syncing has not failed. */
-    public Optional<String> failure() {
-        return sharedInformer.failure();
+    /** Returns whether a watch is not current, although it is not known to fail. */
+    public boolean isSyncing() {
+        return sharedInformer.isSyncing();
+    }
+
+    /** Returns the watches that keep failing. */
+    public List<WatchFailure> failures() {
+        return sharedInformer.failures();
+    }
+
+    /**
+     * Keeps a reader from mistaking objects that a failing watch hides for absent ones.
+     *
+     * @param namespace null for all
+     * @throws Waiting if the cache is {@linkplain InformerFactory#forTarget that of a target}, and its watch keeps failing
+     */
+    public void requireKnown(@Nullable String namespace) {
+        if (!inTarget) {
+            return;
+        }
+        for (WatchFailure failure : failures()) {
+            if (failure.hidesObjects() && failure.affects(namespace)) {
+                throw new Waiting(
+                        "KindUnavailable",
+                        "the operator cannot watch %s: %s"
+                                .formatted(failure.kind().plural(), failure.reason()));
+            }
+        }
     }
 
     @Override

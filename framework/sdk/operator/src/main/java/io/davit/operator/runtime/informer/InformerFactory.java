@@ -42,8 +42,8 @@ public final class InformerFactory implements AutoCloseable {
         this(api, shardFilter, null, new ConcurrentHashMap<>());
     }
 
-    /** Returns a factory whose caches hold only the objects that the filter selects. */
-    public static InformerFactory filtering(ApiClient api, Predicate<Key> objectFilter) {
+    /** Returns a factory for a target, whose caches hold only the objects that the filter selects. */
+    public static InformerFactory forTarget(ApiClient api, Predicate<Key> objectFilter) {
         return new InformerFactory(api, null, objectFilter, new ConcurrentHashMap<>());
     }
 
@@ -111,8 +111,10 @@ public final class InformerFactory implements AutoCloseable {
         Predicate<T> cached = keys == null ? filter : filter.and(object -> keys.test(Key.of(object)));
         return (InformerCache<T>) caches.computeIfAbsent(
                 new InformerId(scope, sharded),
-                id -> new InformerCache<>((SharedInformer<T>)
-                        informers.computeIfAbsent(id, any -> new SharedInformer<>(scope, api, cached, storage))));
+                id -> new InformerCache<>(
+                        (SharedInformer<T>)
+                                informers.computeIfAbsent(id, any -> new SharedInformer<>(scope, api, cached, storage)),
+                        keys != null));
     }
 
     /** Removes the objects of the shards that this replica no longer caches. */

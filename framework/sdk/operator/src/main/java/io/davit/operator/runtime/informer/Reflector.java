@@ -79,6 +79,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     private volatile boolean streamingListEnabled;
     private volatile boolean forbidden;
     private volatile boolean failedRepeatedly;
+    private volatile int lastFailureCode;
     private volatile @Nullable Runnable accessRestoredListener;
 
     /** The number of consecutive failed attempts. */
@@ -293,8 +294,14 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         return forbidden;
     }
 
-    boolean hasFailedRepeatedly() {
-        return failedRepeatedly;
+    /** Returns whether the watch keeps failing. One that is starting, or has failed once, does not. */
+    boolean isFailing() {
+        return failedRepeatedly || forbidden;
+    }
+
+    /** Returns the status code of the last failure, or 0 if it had no response. */
+    int lastFailureCode() {
+        return lastFailureCode;
     }
 
     private void listAndWatch(CompletableFuture<Void> synced) {
@@ -321,6 +328,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
                     return; // interrupted for a relist
                 }
                 int code = e instanceof KubernetesClientException rejection ? rejection.getCode() : 0;
+                lastFailureCode = code;
                 if (code == 0) {
                     connectionLostNanos = platform.nanoTime();
                 }

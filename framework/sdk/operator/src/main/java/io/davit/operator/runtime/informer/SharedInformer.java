@@ -4,6 +4,7 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.runtime.api.ApiClient;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -167,19 +168,27 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
 
     /** Returns the reason why the cache may be stale, if any. A forbidden namespace counts only if all are. */
     Optional<String> staleReason() {
-        return findProblem(any -> true);
-    }
-
-    Optional<String> failure() {
-        return findProblem(Reflector::hasFailedRepeatedly);
-    }
-
-    private Optional<String> findProblem(Predicate<Reflector<T>> filter) {
         boolean clusterWide = isForbiddenInAllNamespaces();
         return reflectorsByNamespace.values().stream()
-                .filter(reflector -> (clusterWide || !reflector.isForbidden()) && filter.test(reflector))
+                .filter(reflector -> clusterWide || !reflector.isForbidden())
                 .flatMap(reflector -> Stream.ofNullable(reflector.problem()))
                 .findFirst();
+    }
+
+    /** Returns whether a watch is not current, although it is not known to fail. */
+    boolean isSyncing() {
+        return reflectorsByNamespace.values().stream()
+                .anyMatch(reflector -> reflector.problem() != null && !reflector.isFailing());
+    }
+
+    List<WatchFailure> failures() {
+        List<WatchFailure> failures = new ArrayList<>();
+        reflectorsByNamespace.forEach((namespace, reflector) -> {
+            if (reflector.isFailing() && reflector.problem() instanceof String reason) {
+                failures.add(new WatchFailure(scope.kind(), namespace, reflector.lastFailureCode(), reason));
+            }
+        });
+        return failures;
     }
 
     /** Starts the informer if necessary. The future completes when the initial list has been delivered. */

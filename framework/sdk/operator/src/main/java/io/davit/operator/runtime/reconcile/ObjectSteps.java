@@ -115,8 +115,12 @@ record ObjectSteps(
     /** A method that fails, as for an invalid value, has the same effect on others as a change that is rejected. */
     private StepOutcome runDesired(Arguments arguments, StepScope scope, HasMetadata owner, Round round) {
         Step step = arguments.step();
-        DesiredObjects desired = placements.clusterOf(step, owner).orElseThrow().desired();
+        ClusterObjects cluster = placements.clusterOf(step, owner).orElseThrow();
+        DesiredObjects desired = cluster.desired();
         try {
+            if (step.hasPreviousResultParameter() || step.desiredAnnotation().once()) {
+                cluster.requireKnown(step, owner);
+            }
             return plan.isGuarded(step)
                     ? round.membership().run(arguments, scope, owner, round.desired())
                     : desired.run(arguments, scope, owner, round.desired());

@@ -17,6 +17,8 @@ public final class WorkerPool {
     /** After this many changes in a row, the backlog gets a turn, so that constant changes cannot starve it. */
     private static final int BACKLOG_STARVATION_LIMIT = 4;
 
+    private static final ThreadLocal<WorkerPool> POOL_OF_THREAD = new ThreadLocal<>();
+
     private final int maxWorkers;
     private final Platform platform;
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
@@ -90,6 +92,11 @@ public final class WorkerPool {
         return maxWorkers;
     }
 
+    /** Returns whether the current thread is one of the workers. */
+    public boolean isWorker() {
+        return equals(POOL_OF_THREAD.get());
+    }
+
     /** Raises the limit for workers that wait for something which may hang, or lowers it again. */
     public synchronized void addExtraWorkers(int count) {
         extraWorkerCount += count;
@@ -121,9 +128,11 @@ public final class WorkerPool {
     }
 
     private void run(Runnable action) {
+        POOL_OF_THREAD.set(this);
         try {
             action.run();
         } finally {
+            POOL_OF_THREAD.remove();
             releaseWorker();
         }
     }

@@ -49,13 +49,22 @@ final class TestTarget implements AutoCloseable {
         Files.writeString(kubeconfig, kubeconfigFor(listener.getLocalPort(), token));
     }
 
+    /** @param user the fields of the kubeconfig's user, in YAML's flow style */
+    void writeKubeconfigWithUser(String user) throws IOException {
+        Files.writeString(kubeconfig, kubeconfigWithUser(listener.getLocalPort(), user));
+    }
+
     static String kubeconfigFor(int port, String token) {
+        return kubeconfigWithUser(port, "token: " + token);
+    }
+
+    private static String kubeconfigWithUser(int port, String user) {
         return """
                 clusters: [{name: it, cluster: {server: 'https://127.0.0.1:%d', insecure-skip-tls-verify: true}}]
-                users: [{name: it, user: {token: %s}}]
+                users: [{name: it, user: {%s}}]
                 contexts: [{name: it, context: {cluster: it, user: it}}]
                 current-context: it
-                """.formatted(port, token);
+                """.formatted(port, user);
     }
 
     Path kubeconfig() {

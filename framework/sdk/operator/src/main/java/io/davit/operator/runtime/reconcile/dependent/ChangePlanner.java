@@ -105,6 +105,7 @@ public record ChangePlanner(
         if (optionalKinds.isMissing(desired.object())) {
             return new Change.KindMissing(Kind.of(desired.object()));
         }
+        desired.cache().requireKnown(desired.key().namespace());
         HasMetadata live = desired.cache().get(desired.key()).orElse(null);
         if (live != null
                 && metadata.canAdopt(live, desired.resource(), desired.settings(), desired.object())

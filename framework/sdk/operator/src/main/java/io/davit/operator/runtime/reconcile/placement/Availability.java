@@ -5,7 +5,7 @@ sealed interface Availability {
 
     Availability CONNECTING = new Connecting();
 
-    /** The caches have synced, and belong to the cluster with the session's ID. */
+    /** The caches belong to the cluster with the session's ID. Each has synced, or its watch is known to fail. */
     record Available(TargetSession session) implements Availability {}
 
     /** Nothing has failed twice yet, so no resource changes its status. */

@@ -1,7 +1,11 @@
 package io.davit.operator.runtime.reconcile.placement;
 
 import io.davit.operator.CommonMetadata;
+import io.davit.operator.Waiting;
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.apply.Applier;
 import io.davit.operator.runtime.apply.DeletionLog;
@@ -18,6 +22,7 @@ import io.davit.operator.runtime.reconcile.dependent.OptionalKinds;
 import io.davit.operator.runtime.reconcile.dependent.Pruner;
 import io.davit.operator.runtime.reconcile.related.RelatedObjects;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +82,18 @@ public record ClusterObjects(ApiClient api, RelatedObjects related, DesiredObjec
 
     public Stream<InformerCache<?>> caches() {
         return cachesOf(dependents(), related);
+    }
+
+    /** @throws Waiting if a watch that keeps failing may hide objects of the method */
+    public void requireKnown(Step step, HasMetadata resource) {
+        if (step.isInTarget()) {
+            String namespace =
+                    step.usesAnyNamespace() ? null : metadata().location().namespaceOf(Key.of(resource));
+            (step.role() == Role.RELATED
+                            ? Stream.of(related.informerCacheOf(step))
+                            : step.kinds().stream().map(dependents()::cacheFor))
+                    .forEach(cache -> cache.requireKnown(namespace));
+        }
     }
 
     public OwnershipMetadata metadata() {

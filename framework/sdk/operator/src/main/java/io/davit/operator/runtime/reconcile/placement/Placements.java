@@ -40,7 +40,9 @@ public record Placements(
     /** Like {@link #clusterOf}, but also empty while the objects are unknown. */
     public Optional<ClusterObjects> findAvailableClusterOf(Step step, HasMetadata resource) {
         try {
-            return clusterOf(step, resource);
+            Optional<ClusterObjects> cluster = clusterOf(step, resource);
+            cluster.ifPresent(each -> each.requireKnown(step, resource));
+            return cluster;
         } catch (Waiting | Stalled e) {
             return Optional.empty();
         }
@@ -55,8 +57,17 @@ public record Placements(
         return step.isInTarget()
                 ? Optional.ofNullable(of(resource).get(step.targetMethod()))
                         .flatMap(placement -> sessionUnlessAbandoned(placement, resource))
-                        .map(TargetSession::objects)
+                        .map(session -> objectsIfKnown(session, step, resource))
                 : Optional.of(home);
+    }
+
+    private ClusterObjects objectsIfKnown(TargetSession session, Step step, HasMetadata resource) {
+        try {
+            session.objects().requireKnown(step, resource);
+            return session.objects();
+        } catch (Waiting e) {
+            throw offerToAbandon(session.placement(), resource, e);
+        }
     }
 
     /** @throws Waiting with the command that abandons the objects, while they are unknown */
@@ -118,7 +129,7 @@ public record Placements(
                             .map(connection -> connection.availabilityFor(Key.of(resource)))
                             .anyMatch(each -> each instanceof Availability.Connecting
                                     || (each instanceof Availability.Available(TargetSession session)
-                                            && session.isSuspect()));
+                                            && (session.isSuspect() || session.isCongestedFor(Key.of(resource)))));
         } catch (Stalled invalid) {
             return false; // the reconciliation reports it
         }

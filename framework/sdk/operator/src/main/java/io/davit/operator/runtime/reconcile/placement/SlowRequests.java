@@ -4,23 +4,33 @@ import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.workqueue.WorkerPool;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Keeps the requests to a target that hangs from using up the workers. */
+/** Keeps the requests to a target that hangs, wholly or for some objects, from using up the workers. */
 final class SlowRequests {
 
     private static final Duration THRESHOLD = Duration.ofSeconds(1);
 
+    /** Limits the memory of the reconciliations that wait, and the load on the target. */
+    private static final int SLOW_REQUESTS_PER_WORKER = 10;
+
+    private static final Pattern NAMESPACE_PATTERN = Pattern.compile("/namespaces/([^/?]+)");
+
     private final Platform platform;
     private final WorkerPool workers;
     private final Runnable listener;
-    private final Semaphore extraWorkers;
     private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
+
+    /** The pending requests of reconciliations, as opposed to those of informers. */
+    private final Map<CompletableFuture<?>, String> namespacesByRequest = new ConcurrentHashMap<>();
+
     private volatile boolean aborted;
 
     /** @param listener called when a request has become slow */
@@ -28,19 +38,21 @@ final class SlowRequests {
         this.platform = platform;
         this.workers = workers;
         this.listener = listener;
-        this.extraWorkers = new Semaphore(workers.maxWorkers());
     }
 
     /** Waits for a response. If it is slow, another worker takes this one's place meanwhile. */
-    <T> T await(CompletableFuture<T> response, Duration timeout)
+    <T> T await(String path, CompletableFuture<T> response, Duration timeout)
             throws InterruptedException, ExecutionException, TimeoutException {
         if (response.isDone() || platform.await(response, THRESHOLD)) {
             return response.get();
         }
         listener.run();
-        int extra = extraWorkers.tryAcquire() ? 1 : 0;
-        workers.addExtraWorkers(extra);
         pending.add(response);
+        if (workers.isWorker()) {
+            Matcher namespace = NAMESPACE_PATTERN.matcher(path);
+            namespacesByRequest.put(response, namespace.find() ? namespace.group(1) : "");
+            workers.addExtraWorkers(1);
+        }
         try {
             if (aborted) {
                 abortAll();
@@ -51,9 +63,21 @@ final class SlowRequests {
             return response.get();
         } finally {
             pending.remove(response);
-            workers.addExtraWorkers(-extra);
-            extraWorkers.release(extra);
+            if (namespacesByRequest.remove(response) != null) {
+                workers.addExtraWorkers(-1);
+            }
         }
+    }
+
+    /**
+     * Returns whether the limit is reached, and one of the slow requests is for these namespaces.
+     *
+     * @param namespaces empty for all
+     */
+    boolean isCongested(Set<String> namespaces) {
+        return namespacesByRequest.size() >= (long) SLOW_REQUESTS_PER_WORKER * workers.maxWorkers()
+                && (namespaces.isEmpty()
+                        || namespacesByRequest.values().stream().anyMatch(namespaces::contains));
     }
 
     /** Fails the slow requests, now and in the future. */

@@ -3,6 +3,7 @@ package io.davit.operator.runtime.reconcile.placement;
 import io.davit.model.internal.ExponentialBackoff;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Causes;
+import io.davit.operator.runtime.informer.WatchFailure;
 import io.davit.operator.runtime.metrics.Gauges;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.Platform;
@@ -32,7 +33,7 @@ final class TargetConnection implements AutoCloseable {
     private static final ExponentialBackoff BACKOFF = ExponentialBackoff.doubling(POLL_INTERVAL, PROBE_INTERVAL);
 
     /** What the resources have been told. */
-    private record Status(Availability availability, List<String> forbiddenNamespaces) {}
+    private record Status(Availability availability, List<String> failedWatches) {}
 
     private final TargetRuntime runtime;
     private final Platform platform;
@@ -77,6 +78,14 @@ final class TargetConnection implements AutoCloseable {
                 this,
                 each -> each.availability() instanceof Availability.Available ? 1 : 0);
         registered.register(
+                "davit.operator.target.failed.watches",
+                "The number of watches in a target that keep failing",
+                tags,
+                this,
+                each -> each.session()
+                        .map(current -> current.failedWatches().size())
+                        .orElse(0));
+        registered.register(
                 "davit.operator.target.unknown.objects",
                 "The number of objects in a target whose resource is unknown",
                 tags,
@@ -117,12 +126,16 @@ final class TargetConnection implements AutoCloseable {
     Availability availabilityFor(Key resource) {
         users.add(resource);
         Availability availability = availability();
-        List<String> forbidden = availability instanceof Availability.Available(TargetSession current)
-                ? current.forbiddenAmong(current.namespacesOf(resource))
-                : List.of();
-        return forbidden.isEmpty()
-                ? availability
-                : new Availability.Unavailable("it denies access to the namespace " + forbidden.getFirst());
+        if (availability instanceof Availability.Available(TargetSession current)
+                && current.findFailureOfAllWatches(current.namespacesOf(resource))
+                                .orElse(null)
+                        instanceof WatchFailure failure) {
+            return new Availability.Unavailable(
+                    failure.isForbidden() && !failure.namespace().isEmpty()
+                            ? "it denies access to the namespace " + failure.namespace()
+                            : failure.reason());
+        }
+        return availability;
     }
 
     /** @throws Stalled if the administrator has not given the resource's namespace a counterpart in the target */
@@ -210,7 +223,7 @@ final class TargetConnection implements AutoCloseable {
                     if (!configVersion.equals(target.configVersion().get())) {
                         return;
                     }
-                    opened.confirmCluster();
+                    opened.confirmAlive();
                     probedAt = platform.nanoTime();
                 }
                 fence.ifPresent(each -> each.renew(opened));
@@ -236,7 +249,9 @@ final class TargetConnection implements AutoCloseable {
         return new Status(
                 availability,
                 availability instanceof Availability.Available(TargetSession current)
-                        ? current.forbiddenAmong(target.location().namespaces())
+                        ? current.failedWatches().stream()
+                                .map(each -> each.kind().plural() + "/" + each.namespace())
+                                .toList()
                         : List.of());
     }
 

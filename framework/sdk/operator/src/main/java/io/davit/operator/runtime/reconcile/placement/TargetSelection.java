@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile.placement;
 
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.step.DeletionPolicy;
 import io.davit.operator.runtime.reconcile.step.Failure;
@@ -39,6 +40,9 @@ public record TargetSelection(Placements placements) {
         Placement wanted = Optional.ofNullable(stored.get(step.name()))
                 .filter(session.placement()::isSameAs)
                 .orElseGet(session::placement);
+        if (!stored.containsKey(step.name()) && session.isCongestedFor(Key.of(resource))) {
+            throw new Waiting("TargetUnavailable", "too many requests to the target " + target + " await a response");
+        }
         boolean certain = permit.allows(Permit.DELETE);
         if (!certain && !wanted.equals(stored.get(step.name()))) {
             throw new Waiting("Waiting", "the target is not chosen while an input is unknown or the spec is invalid");

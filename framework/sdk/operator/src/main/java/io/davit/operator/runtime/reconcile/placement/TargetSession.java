@@ -8,8 +8,10 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.RequestSupervisor;
 import io.davit.operator.runtime.apply.Location;
 import io.davit.operator.runtime.apply.TargetOwnershipMetadata;
+import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.InformerFactory;
+import io.davit.operator.runtime.informer.WatchFailure;
 import io.davit.operator.runtime.leaderelection.LeaderWriteInterceptor;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -21,16 +23,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A client and its caches for one cluster. It is replaced if the connection, the credentials or the cluster change. */
 final class TargetSession implements RequestSupervisor, AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(TargetSession.class);
+    private static final int HTTP_TOO_MANY_REQUESTS = 429;
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
     private final Location.InTarget location;
@@ -47,7 +54,7 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
     /** Set while a request is slow for an unknown reason. */
     private volatile boolean suspect;
 
-    /** @param onSlowRequest must lead to a call of {@link #confirmCluster} */
+    /** @param onSlowRequest must lead to a call of {@link #confirmAlive} */
     static TargetSession open(Target target, TargetRuntime runtime, Runnable onSlowRequest) {
         KubernetesClient client = target.clients().get();
         try {
@@ -63,7 +70,8 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
         this.location = location;
         this.staysInOwnNamespace = runtime.staysInOwnNamespace();
         this.client = client;
-        this.probe = runtime.home().forCluster(client, PROBE_TIMEOUT, RequestSupervisor.NONE);
+        this.probe =
+                runtime.home().forCluster(Connections.withoutRetryAfter(client), PROBE_TIMEOUT, RequestSupervisor.NONE);
         this.clusterId = fetchClusterId(probe);
         this.slowRequests = new SlowRequests(probe.platform(), runtime.workers(), () -> {
             suspect = true;
@@ -75,12 +83,21 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
                 .apply(
                         location.name(),
                         runtime.home().forCluster(leaderOnly, runtime.home().requestTimeout(), this));
-        this.informers = InformerFactory.filtering(api, location::contains);
+        this.informers = InformerFactory.forTarget(api, location::contains);
         this.objects =
                 runtime.factory().create(api, runtime.ownership().in(location, api), informers, location.namespaces());
         this.mappedNamespaces = new MappedNamespaces(objects, runtime);
         this.caches = objects.caches().toList();
-        objects.optionalKinds().discoverMissing();
+        discoverMissingKinds();
+    }
+
+    /** An API group whose discovery fails affects only its own watches, and is polled while they fail. */
+    private void discoverMissingKinds() {
+        try {
+            objects.optionalKinds().discoverMissing();
+        } catch (KubernetesClientException e) {
+            LOG.debug("Discovery failed in the target {}: {}", location.name(), e.getMessage());
+        }
     }
 
     /** The UID of the namespace kube-system is the usual ID of a cluster. */
@@ -125,23 +142,46 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
         return (TargetOwnershipMetadata) objects.metadata();
     }
 
+    /** A watch that fails affects only the methods that need its objects, unless all watches do. */
     Availability availability() {
-        return servedCaches().allMatch(InformerCache::isHealthy)
-                ? new Availability.Available(this)
-                : servedCaches()
-                        .flatMap(cache -> cache.failure().stream())
-                        .findFirst()
-                        .<Availability>map(Availability.Unavailable::new)
-                        .orElse(Availability.CONNECTING);
+        return servedCaches().anyMatch(InformerCache::isSyncing)
+                ? Availability.CONNECTING
+                : findFailureOfAllWatches(location.namespaces())
+                        .<Availability>map(failure -> new Availability.Unavailable(failure.reason()))
+                        .orElseGet(() -> new Availability.Available(this));
+    }
+
+    /**
+     * Returns one of the failures, if no kind can be watched in any of these namespaces.
+     *
+     * @param namespaces empty for the whole cluster
+     */
+    Optional<WatchFailure> findFailureOfAllWatches(Set<String> namespaces) {
+        List<WatchFailure> found = new ArrayList<>();
+        for (InformerCache<?> cache :
+                servedCaches().filter(each -> each.scope().kind().namespaced()).toList()) {
+            List<WatchFailure> failures = cache.failures().stream()
+                    .filter(each -> each.namespace().isEmpty() || namespaces.contains(each.namespace()))
+                    .toList();
+            if (failures.size() < (cache.scope().namespaces().isEmpty() ? 1 : namespaces.size())) {
+                return Optional.empty();
+            }
+            found.addAll(failures);
+        }
+        return found.stream().findFirst();
+    }
+
+    List<WatchFailure> failedWatches() {
+        return servedCaches().flatMap(cache -> cache.failures().stream()).toList();
     }
 
     boolean isSuspect() {
         return suspect;
     }
 
-    /** Returns those of the namespaces in which the target denies a watch. */
-    List<String> forbiddenAmong(Set<String> namespaces) {
-        return namespaces.stream().filter(informers::isForbidden).sorted().toList();
+    /** Returns whether a resource should wait, because so many requests hang, and some of them are for its namespaces. */
+    boolean isCongestedFor(Key resource) {
+        return slowRequests.isCongested(namespacesOf(resource));
     }
 
     /** Returns the namespaces that can hold objects of a resource, or an empty set for all. */
@@ -202,6 +242,18 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
         suspect = false;
     }
 
+    /** Like {@link #confirmCluster}, but a cluster that throttles its clients is alive, and its watches are current. */
+    void confirmAlive() {
+        try {
+            confirmCluster();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HTTP_TOO_MANY_REQUESTS) {
+                throw e;
+            }
+            suspect = false;
+        }
+    }
+
     /** Replacing a cluster ends all its watches, so the caches never look current for another one. */
     @Override
     public void beforeWatch() {
@@ -209,13 +261,14 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
     }
 
     @Override
-    public <T> T await(CompletableFuture<T> response, Duration timeout)
+    public <T> T await(String path, CompletableFuture<T> response, Duration timeout)
             throws InterruptedException, ExecutionException, TimeoutException {
-        return slowRequests.await(response, timeout);
+        return slowRequests.await(path, response, timeout);
     }
 
     boolean isCaughtUp() {
-        return servedCaches().allMatch(InformerCache::isCaughtUp);
+        return servedCaches()
+                .allMatch(cache -> cache.isCaughtUp() || !cache.failures().isEmpty());
     }
 
     boolean cachesMatchServer() {

@@ -141,6 +141,10 @@ public final class RelatedObjects {
                 .toList();
     }
 
+    public InformerCache<?> informerCacheOf(Step step) {
+        return sourceFor(step).informerCache();
+    }
+
     /** Resolves a method's references, and registers the resource to be enqueued when they change. */
     public StepOutcome resolve(Arguments arguments, Object references, String method) {
         Step step = arguments.step();
@@ -186,6 +190,7 @@ public final class RelatedObjects {
 
     private List<? extends HasMetadata> select(Key resource, Selection<?> selection, Source source, String method) {
         String namespace = source.selectionNamespace(resource);
+        source.informerCache().requireKnown(namespace);
         Stream<? extends HasMetadata> objects;
         if (selection.reference() instanceof Selection.Reference<?> reference) {
             objects = source.referrers().find(resource, reference, method).stream()
@@ -209,6 +214,9 @@ public final class RelatedObjects {
                 })
                 .toArray(Key[]::new);
         source.referenceIndex().registerNames(resource, keys);
+        for (Key key : keys) {
+            source.informerCache().requireKnown(key.namespace());
+        }
         List<HasMetadata> objects = new ArrayList<>();
         Map<Key, ? extends HasMetadata> existing = source.relatedCache().getByNames(resource, List.of(keys));
         List<Ref<?>> missing = new ArrayList<>();
