@@ -15,3 +15,10 @@ targets: {}
 #    # The cluster of this release. The chart binds the rules to the pod's service account.
 #    inCluster: true
 #    namespaces: [red]
+
+# A Secret in the release's namespace whose keys add, change and remove targets without a restart. The key
+# NAME.kubeconfig adds a target. NAME.namespaces, NAME.namespace-prefix and NAME.context set its other properties.
+targetSecret:
+  name: ""
+  # The prefix of the targets that the Secret adds without a NAME.namespace-prefix.
+  namespacePrefix: ""

@@ -25,6 +25,7 @@ class ChartTargetsTest {
             installation: production
             configuration: {davit: {operator: {request-timeout: 5s}}}
             volumes: [{name: own, emptyDir: {}}]
+            targetSecret: {name: tenants, namespacePrefix: t-}
             targets:
               eu-west: {kubeconfig: {secretName: eu, key: value}, namespacePrefix: shop-}
               local: {inCluster: true, namespaces: [red, blue]}
@@ -54,14 +55,20 @@ class ChartTargetsTest {
 
         assertThat(new ObjectMapper().readTree(properties).at("/davit/operator"))
                 .isEqualTo(new ObjectMapper().readTree("""
-                        {"installation": "production", "request-timeout": "5s", "targets": {
+                        {"installation": "production", "request-timeout": "5s",
+                         "target-directory": {"path": "/etc/davit/target-directory", "namespace-prefix": "t-"},
+                         "targets": {
                           "eu-west": {"kubeconfig": "/etc/davit/targets/eu-west/value", "in-cluster": false,
                                       "namespaces": "", "namespace-prefix": "shop-"},
                           "local": {"in-cluster": true, "namespaces": "red,blue", "namespace-prefix": ""}}}
                         """));
         assertThat(pod.path("volumes").findValuesAsText("name")).contains("own");
-        assertThat(pod.path("volumes").findValue("secret")).hasToString("{\"optional\":true,\"secretName\":\"eu\"}");
-        assertThat(pod.findValuesAsText("mountPath")).contains("/etc/davit/targets/eu-west");
+        assertThat(pod.path("volumes").findValues("secret"))
+                .map(JsonNode::toString)
+                .contains(
+                        "{\"optional\":true,\"secretName\":\"eu\"}", "{\"optional\":true,\"secretName\":\"tenants\"}");
+        assertThat(pod.findValuesAsText("mountPath"))
+                .contains("/etc/davit/targets/eu-west", "/etc/davit/target-directory");
     }
 
     @Test
@@ -89,6 +96,7 @@ class ChartTargetsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {targets: {eu: {inCluster: true, namespaces: [red]}}}    | targets require installation
+            {targetSecret: {name: tenants}}                          | targets require installation
             {installation: a, targets: {eu: {namespaces: [red]}}}    | targets.eu needs either
             {installation: a, targets: {eu: {inCluster: true}}}      | targets.eu needs namespaces
             """)

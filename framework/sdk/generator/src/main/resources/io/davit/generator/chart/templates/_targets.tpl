@@ -1,5 +1,11 @@
 {{- /* Adds the properties and the volumes of the targets to the values from which the Deployment is rendered. */}}
 {{- define "davit.targets.addValues" -}}
+{{- $secret := .Values.targetSecret | default dict }}
+{{- if $secret.name }}
+{{- $directory := "/etc/davit/target-directory" }}
+{{- include "davit.targets.mount" (list $ "target-directory" $secret.name $directory) }}
+{{- include "davit.targets.configure" (list $ (dict "target-directory" (dict "path" $directory "namespace-prefix" ($secret.namespacePrefix | default "")))) }}
+{{- end }}
 {{- range $name, $target := .Values.targets }}
 {{- if eq (not $target.inCluster) (not $target.kubeconfig) }}
 {{- fail (printf "targets.%s needs either kubeconfig.secretName or inCluster: true" $name) }}
@@ -15,17 +21,28 @@
 {{- with .context }}
 {{- $_ := set $properties "context" . }}
 {{- end }}
-{{- /* A missing Secret makes only this target unavailable. */}}
-{{- $_ := set $.Values "volumes" (append ($.Values.volumes | default list) (dict "name" $volume "secret" (dict "secretName" .secretName "optional" true))) }}
-{{- $_ := set $.Values "volumeMounts" (append ($.Values.volumeMounts | default list) (dict "name" $volume "mountPath" $directory "readOnly" true)) }}
+{{- include "davit.targets.mount" (list $ $volume .secretName $directory) }}
 {{- end }}
 {{- if and $target.inCluster ($.Files.Get "files/standalone.yaml") $.Values.standalone }}
 {{- $_ := set $.Values.standalone "automountServiceAccountToken" true }}
 {{- end }}
-{{- $installation := required "targets require installation, a name such as shop-production that no other installation has" $.Values.installation }}
-{{- $operator := dict "installation" $installation "targets" (dict $name $properties) }}
-{{- $_ := set $.Values "configuration" (mergeOverwrite (deepCopy ($.Values.configuration | default dict)) (dict "davit" (dict "operator" $operator))) }}
+{{- include "davit.targets.configure" (list $ (dict "targets" (dict $name $properties))) }}
 {{- end }}
+{{- end }}
+
+{{- /* Mounts a Secret. If it is missing, only its targets are affected. Takes (list $ volume secretName directory). */}}
+{{- define "davit.targets.mount" -}}
+{{- $root := first . }}
+{{- $_ := set $root.Values "volumes" (append ($root.Values.volumes | default list) (dict "name" (index . 1) "secret" (dict "secretName" (index . 2) "optional" true))) }}
+{{- $_ := set $root.Values "volumeMounts" (append ($root.Values.volumeMounts | default list) (dict "name" (index . 1) "mountPath" (last .) "readOnly" true)) }}
+{{- end }}
+
+{{- /* Adds the installation and other properties below davit.operator. Takes (list $ properties). */}}
+{{- define "davit.targets.configure" -}}
+{{- $root := first . }}
+{{- $operator := last . }}
+{{- $_ := set $operator "installation" (required "targets require installation, a name such as shop-production that no other installation has" $root.Values.installation) }}
+{{- $_ := set $root.Values "configuration" (mergeOverwrite (deepCopy ($root.Values.configuration | default dict)) (dict "davit" (dict "operator" $operator))) }}
 {{- end }}
 
 {{- /* Binds a ClusterRole to the pod's service account. Takes (list $ role namespace); an empty namespace means all. */}}

@@ -15,22 +15,44 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param installation Name that tells this installation from all others that use the same targets, such as
  *     shop-production. Required if there are targets. It must stay the same, also after a restore.
  * @param targets Targets by the name that @TargetCluster methods return.
+ * @param targetDirectory Directory whose files add targets while the application runs.
  */
 @ConfigurationProperties("davit.operator")
 public record TargetProperties(
-        @DefaultValue("") String installation, @DefaultValue Map<String, Cluster> targets) {
+        @DefaultValue("") String installation,
+        @DefaultValue Map<String, Cluster> targets,
+        @DefaultValue Directory targetDirectory) {
 
     private static final Pattern NAME_PATTERN = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
     private static final Pattern PREFIX_PATTERN = Pattern.compile("([a-z0-9][-a-z0-9]{0,60})?");
 
     public TargetProperties {
-        if (!targets.isEmpty() && !NAME_PATTERN.matcher(installation).matches()) {
+        if ((!targets.isEmpty() || targetDirectory.path() != null)
+                && !NAME_PATTERN.matcher(installation).matches()) {
             throw new IllegalArgumentException(
                     "davit.operator.installation must tell this installation from all others that use its targets; set it to a DNS label such as shop-production");
         }
         targets.forEach((name, target) -> target.findError(name).ifPresent(error -> {
             throw new IllegalArgumentException("davit.operator.targets." + name + " " + error);
         }));
+    }
+
+    /**
+     * A directory of targets, such as a mounted Secret.
+     *
+     * @param path Path of the directory. The file NAME.kubeconfig adds a target. NAME.namespaces, NAME.namespace-prefix
+     *     and NAME.context set its other properties.
+     * @param namespacePrefix Namespace prefix of the targets that the directory adds without a NAME.namespace-prefix.
+     */
+    public record Directory(
+            @Nullable Path path, @DefaultValue("") String namespacePrefix) {
+
+        public Directory {
+            if (!PREFIX_PATTERN.matcher(namespacePrefix).matches()) {
+                throw new IllegalArgumentException(
+                        "davit.operator.target-directory has a namespace-prefix with which no namespace can begin");
+            }
+        }
     }
 
     /**
@@ -49,7 +71,7 @@ public record TargetProperties(
             @DefaultValue Set<String> namespaces,
             @DefaultValue("") String namespacePrefix) {
 
-        private Optional<String> findError(String name) {
+        Optional<String> findError(String name) {
             if (!NAME_PATTERN.matcher(name).matches()) {
                 return Optional.of("must have a DNS label as its name");
             }

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.operator.runtime.reconcile.placement.Target;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -49,6 +52,30 @@ class ConfiguredTargetsTest {
 
         assertThatThrownBy(target.configVersion()::get).hasMessageContaining("a test does not connect");
         assertThatThrownBy(target.clients()::get).hasMessageContaining("a test does not connect");
+    }
+
+    @Test
+    void refusesATargetFromTheApplicationsDirectoryAndKeepsItIfThatIsUnreadable() throws IOException {
+        Path targets = Files.createDirectory(directory.resolve("targets"));
+        Files.createFile(targets.resolve("eu.kubeconfig"));
+        StandardEnvironment environment = new StandardEnvironment();
+        environment
+                .getPropertySources()
+                .addFirst(new MapPropertySource(
+                        "application.properties",
+                        Map.of("org.springframework.boot.test.context.SpringBootTestContextBootstrapper", true)));
+        TargetSource source = new ConfiguredTargets(
+                new TargetProperties("production", Map.of(), new TargetProperties.Directory(targets, "shop-")),
+                environment);
+        Function<Config, KubernetesClient> clients = config -> {
+            throw new AssertionError("a client was created");
+        };
+
+        assertThatThrownBy(source.targets(clients).getFirst().clients()::get)
+                .hasMessageContaining("set davit.operator.target-directory.path in the test's properties");
+
+        Files.move(targets, directory.resolve("moved"));
+        assertThat(source.targets(clients)).hasSize(1);
     }
 
     @Test

@@ -17,6 +17,8 @@ class TargetPropertiesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             targets.eu.in-cluster=true targets.eu.namespaces=a installation=               | davit.operator.installation must tell
+            target-directory.path=targets installation=                                    | davit.operator.installation must tell
+            target-directory.namespace-prefix=T_                                           | no namespace can begin
             targets.eu.namespaces=a                                                        | needs either a kubeconfig or in-cluster=true
             targets.eu.in-cluster=true targets.eu.kubeconfig=eu targets.eu.namespaces=a    | needs either a kubeconfig or in-cluster=true
             targets.eu.in-cluster=true                                                     | needs namespaces or a namespace-prefix
