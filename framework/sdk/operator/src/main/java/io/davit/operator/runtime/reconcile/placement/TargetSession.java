@@ -54,6 +54,8 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
     /** Set while a request is slow for an unknown reason. */
     private volatile boolean suspect;
 
+    private volatile boolean clusterReplaced;
+
     /** @param onSlowRequest must lead to a call of {@link #confirmAlive} */
     static TargetSession open(Target target, TargetRuntime runtime, Runnable onSlowRequest) {
         KubernetesClient client = target.clients().get();
@@ -144,7 +146,7 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
 
     /** A watch that fails affects only the methods that need its objects, unless all watches do. */
     Availability availability() {
-        return servedCaches().anyMatch(InformerCache::isSyncing)
+        return clusterReplaced || servedCaches().anyMatch(InformerCache::isSyncing)
                 ? Availability.CONNECTING
                 : findFailureOfAllWatches(location.namespaces())
                         .<Availability>map(failure -> new Availability.Unavailable(failure.reason()))
@@ -236,7 +238,8 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
 
     /** @throws KubernetesClientException unless the same cluster responds in time */
     void confirmCluster() {
-        if (!fetchClusterId(probe).equals(clusterId)) {
+        if (clusterReplaced || !fetchClusterId(probe).equals(clusterId)) {
+            clusterReplaced = true;
             throw new KubernetesClientException("its address now leads to another cluster");
         }
         suspect = false;
