@@ -26,8 +26,11 @@ public final class PluginAuthentication implements Interceptor {
     private static final String HEADER = TokenRefreshInterceptor.AUTHORIZATION;
 
     private final KubeconfigContext context;
+    private final String certificatePem;
 
-    PluginAuthentication(KubeconfigContext context) {
+    /** @param certificatePem what the client presents for as long as it exists, or an empty string */
+    PluginAuthentication(KubeconfigContext context, String certificatePem) {
+        this.certificatePem = certificatePem;
         this.context = context;
     }
 
@@ -55,6 +58,7 @@ public final class PluginAuthentication implements Interceptor {
         String rejected = Objects.requireNonNullElse(response.request().header(HEADER), "");
         context.lastCredentials()
                 .filter(last -> last.authorizationHeader().equals(rejected))
+                .filter(last -> !rejected.isEmpty() || last.certificatePem().equals(certificatePem))
                 .ifPresent(context::onUnauthorized);
         CompletableFuture<Boolean> repeat = context.credentialsAsync()
                 .thenApply(renewed -> !renewed.authorizationHeader().equals(rejected) && authorize(builder, renewed))

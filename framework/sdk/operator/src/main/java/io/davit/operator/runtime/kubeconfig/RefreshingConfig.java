@@ -108,7 +108,7 @@ final class RefreshingConfig extends Config {
                 || getUsername() != null
                 || !Objects.equals(getAutoOAuthToken(), emptyToNull(credentials.token()));
         return context.user().hasExecPlugin() && !context.user().hasAuthProvider() && !overridden
-                ? Optional.of(new PluginAuthentication(context))
+                ? Optional.of(new PluginAuthentication(context, credentials.certificatePem()))
                 : Optional.empty();
     }
 
