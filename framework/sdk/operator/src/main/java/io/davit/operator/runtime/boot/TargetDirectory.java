@@ -84,7 +84,7 @@ record TargetDirectory(Path path, Map<String, Cluster> defaults, String namespac
         }
     }
 
-    /** A misnamed or empty list is an error, because the target would otherwise have all namespaces with its prefix. */
+    /** A misnamed or empty file is an error, because the target would otherwise have other namespaces than intended. */
     private TargetDefinition define(String name, List<String> files, Path version) {
         Cluster base = defaults.getOrDefault(name, new Cluster(null, null, false, Set.of(), namespacePrefix));
         Path kubeconfig = base.kubeconfig();
@@ -93,6 +93,9 @@ record TargetDirectory(Path path, Map<String, Cluster> defaults, String namespac
         String prefix = base.namespacePrefix();
         for (String file : files) {
             try {
+                if (!file.endsWith(KUBECONFIG) && TextDecoder.read(version.resolve(file)).isBlank()) {
+                    return invalid(file, "is empty");
+                }
                 switch (file.substring(name.length())) {
                     case KUBECONFIG -> kubeconfig = path.resolve(file);
                     case CONTEXT ->

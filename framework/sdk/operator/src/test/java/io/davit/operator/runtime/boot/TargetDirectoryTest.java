@@ -68,7 +68,7 @@ class TargetDirectoryTest {
             eu.namespaces       | kube-system | with the prefix shop-
             eu.namespace        | shop-red    | eu.namespace must be named after the target
             eu.namespaces.txt   | shop-red    | eu.namespaces.txt must be named after the target
-            eu.namespace-prefix | ''          | needs namespaces or a namespace-prefix
+            eu.namespace-prefix | ''          | eu.namespace-prefix is empty
             """)
     void rejectsOnlyTheTargetOfABadFile(String file, String text, String reason) throws IOException {
         write("eu.kubeconfig", "");
@@ -81,6 +81,14 @@ class TargetDirectoryTest {
                 .isInstanceOfSatisfying(
                         Invalid.class, eu -> assertThat(eu.reason()).contains(reason));
         assertThat(targets).containsEntry("us", target("us", "shop-"));
+    }
+
+    @Test
+    void rejectsATargetWithNeitherAPrefixNorAList() throws IOException {
+        write("eu.kubeconfig", "");
+
+        assertThat(read("").targets().get("eu"))
+                .isInstanceOfSatisfying(Invalid.class, eu -> assertThat(eu.reason()).contains("needs namespaces or a namespace-prefix"));
     }
 
     @Test
