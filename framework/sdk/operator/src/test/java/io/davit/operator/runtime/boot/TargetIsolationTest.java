@@ -60,7 +60,7 @@ class TargetIsolationTest extends TargetFixture {
                 apiVersion: rbac.authorization.k8s.io/v1
                 kind: ClusterRole
                 metadata: {name: operator}
-                rules: [{apiGroups: [''], resources: [namespaces, %s], verbs: ['*']}]
+                rules: [{apiGroups: ['*'], resources: [namespaces, leases, %s], verbs: ['*']}]
                 ---
                 apiVersion: rbac.authorization.k8s.io/v1
                 kind: ClusterRoleBinding

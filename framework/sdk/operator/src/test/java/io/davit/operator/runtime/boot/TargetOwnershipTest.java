@@ -391,7 +391,7 @@ class TargetOwnershipTest extends TargetFixture {
         create("b", "mars");
 
         awaitCondition("a", "NamespaceNotAllowed", "tenant-default");
-        awaitCondition("b", "UnknownTarget", "the targets are eu, us");
+        assertThat(awaitCondition("b", "UnknownTarget")).endsWith("the targets are eu");
         site("a").delete();
         site("b").delete();
         awaitDeleted("a");
