@@ -93,7 +93,8 @@ record TargetDirectory(Path path, Map<String, Cluster> defaults, String namespac
         String prefix = base.namespacePrefix();
         for (String file : files) {
             try {
-                if (!file.endsWith(KUBECONFIG) && TextDecoder.read(version.resolve(file)).isBlank()) {
+                if (!file.endsWith(KUBECONFIG)
+                        && TextDecoder.read(version.resolve(file)).isBlank()) {
                     return invalid(file, "is empty");
                 }
                 switch (file.substring(name.length())) {

@@ -88,7 +88,9 @@ class TargetDirectoryTest {
         write("eu.kubeconfig", "");
 
         assertThat(read("").targets().get("eu"))
-                .isInstanceOfSatisfying(Invalid.class, eu -> assertThat(eu.reason()).contains("needs namespaces or a namespace-prefix"));
+                .isInstanceOfSatisfying(
+                        Invalid.class,
+                        eu -> assertThat(eu.reason()).contains("needs namespaces or a namespace-prefix"));
     }
 
     @Test
