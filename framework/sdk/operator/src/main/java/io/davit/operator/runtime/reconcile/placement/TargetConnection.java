@@ -43,7 +43,7 @@ final class TargetConnection implements AutoCloseable {
 
     private volatile Target target;
     private volatile BiConsumer<Key, String> enqueue = (resource, reason) -> {};
-    private volatile @Nullable Gauges gauges;
+    private volatile @Nullable Gauges meters;
     private volatile @Nullable TargetSession session;
     private volatile Availability withoutSession = Availability.CONNECTING;
     private volatile Status published = new Status(Availability.CONNECTING, List.of());
@@ -69,15 +69,15 @@ final class TargetConnection implements AutoCloseable {
     }
 
     void registerMeters(Telemetry telemetry) {
-        Gauges registered = new Gauges(telemetry);
+        Gauges gauges = new Gauges(telemetry);
         Tags tags = Tags.of("controller", runtime.plan().name(), "target", name());
-        registered.register(
+        gauges.register(
                 "davit.operator.target.available",
                 "Whether the operator's caches of a target are current",
                 tags,
                 this,
                 each -> each.availability() instanceof Availability.Available ? 1 : 0);
-        registered.register(
+        gauges.register(
                 "davit.operator.target.failed.watches",
                 "The number of watches in a target that keep failing",
                 tags,
@@ -85,13 +85,13 @@ final class TargetConnection implements AutoCloseable {
                 each -> each.session()
                         .map(current -> current.failedWatches().size())
                         .orElse(0));
-        registered.register(
+        gauges.register(
                 "davit.operator.target.unknown.objects",
                 "The number of objects in a target whose resource is unknown",
                 tags,
                 unknownObjects,
                 UnknownObjects::count);
-        gauges = registered;
+        meters = gauges;
     }
 
     /** Takes the target's current settings. Other namespaces need other caches, and so a new session. */
@@ -277,8 +277,8 @@ final class TargetConnection implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        if (gauges instanceof Gauges registered) {
-            registered.close();
+        if (meters instanceof Gauges gauges) {
+            gauges.close();
         }
         if (thread instanceof Thread running) {
             running.interrupt();
