@@ -1,5 +1,6 @@
 package io.davit.e2e.kubernetes;
 
+import org.junit.jupiter.api.AfterEach;
 import static io.davit.e2e.Terminal.quote;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,7 +55,13 @@ class TargetsIT {
                 List.of("create serviceaccount", "binding shop-target-cluster", "clusterrolebinding shop-target ")) {
             node.run(guide.commandContaining(command));
         }
-        node.run("for name in eu-default us-default shop-default; do kubectl create namespace $name; done");
+        node.run("kubectl create namespace shop-default");
+    }
+
+    /** Each test has a store of its own, and so other home namespaces. */
+    @AfterEach
+    void handOverNamespaces() throws Exception {
+        node.run("kubectl delete leases --all-namespaces --field-selector metadata.name=davit-namespace");
     }
 
     @AfterAll
@@ -117,20 +124,54 @@ class TargetsIT {
         node.run("rm -r " + quote(directory.resolve("data")));
         try (RunningCommand _ = start("staging", target("eu"))) {
             user().apply("default", "kept", "eu", WRONG_IMAGE);
-            user().awaitCondition("kept", "Exists", "of the installation production");
+            user().awaitCondition("kept", "NamespaceTaken", "eu-default");
             user().kubectl("delete app kept --timeout 2m");
         }
         assertThat(objectsOf("kept", "eu-default")).isEqualTo(objects);
 
         try (RunningCommand _ = start("production", target("eu"))) {
-            awaitMetric("davit_operator_target_unknown_objects", "eu", 2);
             user().kubectl("create -f " + backup);
+            user().awaitCondition("kept", "TargetUnavailable", "another copy of the installation production");
+            user().kubectl(guide.commandContaining("davit.io/term").replace("kubectl ", "").replace("-n shop", "-n " + heartbeatNamespace()));
             user().awaitReady("kept");
             awaitMetric("davit_operator_target_unknown_objects", "eu", 0);
             assertThat(objectsOf("kept", "eu-default")).isEqualTo(objects);
 
             user().kubectl("delete app kept --timeout 2m");
             assertThat(objectsOf("kept", "eu-default")).isEmpty();
+        }
+    }
+
+    @Test
+    void createsNamespacesWhereItMayAndKeepsOrphanedObjects() throws Exception {
+        node.run("kubectl create serviceaccount limited");
+        writeKubeconfig(directory.resolve("eu"), KUBERNETES, "shop");
+        writeKubeconfig(directory.resolve("us"), KUBERNETES, "limited");
+        node.run("""
+                kubectl create clusterrolebinding limited-cluster --clusterrole shop-target-cluster --serviceaccount default:limited
+                kubectl get clusterrole shop-target -o json | python3 -c '
+                import json, sys
+                role = json.load(sys.stdin)
+                role["metadata"] = {"name": "limited"}
+                role["rules"] = [rule for rule in role["rules"] if rule["resources"] != ["namespaces"]]
+                json.dump(role, sys.stdout)' | kubectl create -f -
+                kubectl create clusterrolebinding limited --clusterrole limited --serviceaccount default:limited
+                """);
+        try (RunningCommand _ = start("namespaces", target("eu") + target("us"))) {
+            user().kubectl("create namespace blue");
+            user().apply("blue", "orphan", "eu", IMAGE);
+            user().apply("blue", "late", "us", IMAGE);
+            user().awaitReady("orphan -n blue");
+            user().awaitCondition("late -n blue", "NamespaceMissing", "us-blue");
+            node.run("kubectl create namespace us-blue");
+            user().awaitReady("late -n blue");
+
+            user().kubectl("delete app orphan -n blue --cascade=orphan --timeout 2m");
+            user().kubectl("delete app late -n blue --timeout 2m");
+
+            assertThat(objectsOf("orphan", "eu-blue").lines()).hasSize(2);
+            assertThat(objectsOf("late", "us-blue")).isEmpty();
+            node.run("kubectl delete namespace eu-blue us-blue --wait=false");
         }
     }
 
@@ -255,6 +296,10 @@ class TargetsIT {
 
     private TargetUser user() {
         return new TargetUser(node, directory.resolve("data/kubeconfig"));
+    }
+
+    private String heartbeatNamespace() throws IOException, InterruptedException {
+        return user().kubectl("get leases --all-namespaces --field-selector metadata.name=davit-targets -o jsonpath={..metadata.namespace}").strip();
     }
 
     private void awaitDeleted(String app) {

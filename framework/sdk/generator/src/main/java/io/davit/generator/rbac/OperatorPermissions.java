@@ -213,7 +213,8 @@ final class OperatorPermissions {
             add(
                     Permission.forKind(kind, "", qualifiedStepName(step), "get", "create", "patch"),
                     desired.anyNamespace());
-            if (!desired.keep() || desired.recreate() || desired.once()) {
+            boolean shared = inTarget && plan.namespaced() && kind == Namespace.class; // and so never deleted
+            if (!shared && (!desired.keep() || desired.recreate() || desired.once())) {
                 add(Permission.forKind(kind, "", qualifiedStepName(step), "delete"), desired.anyNamespace());
             } else if (!inTarget && !plan.formerFieldManagers().isEmpty()) {
                 // With OwnerReferencesPermissionEnforcement, removing a former owner reference requires it.

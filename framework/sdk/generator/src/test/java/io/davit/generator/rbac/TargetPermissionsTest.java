@@ -97,6 +97,25 @@ class TargetPermissionsTest {
                         "WATCHED rolebindings get,list,watch,create,patch");
     }
 
+    @Operator
+    static class Tenants {
+        @TargetCluster
+        String region(WebPage page) {
+            return "eu";
+        }
+
+        @Desired(in = "region")
+        Namespace namespace(WebPage page) {
+            return new Namespace();
+        }
+    }
+
+    @Test
+    void letsANamespacedResourceDeleteNoNamespace() {
+        assertThat(describe(RbacGenerator.generateForTargets(List.of(Tenants.class))))
+                .contains("WATCHED namespaces get,create,patch");
+    }
+
     @Test
     void hasNoRulesWithoutTargets() {
         assertThat(RbacGenerator.generateForTargets(Samples.WEBPAGE.classes())).isEmpty();
