@@ -74,7 +74,7 @@ class TargetsIT {
         node.provisionVolume("shop", "5Gi");
         StandaloneRelease shop = StandaloneRelease.inNewNamespace(node, "shop");
         writeKubeconfig(shop.directory().resolve("eu.kubeconfig"), KUBERNETES, "shop");
-        shop.run(guide.commandContaining("create secret"));
+        shop.run(guide.commandContaining("create secret generic eu"));
         shop.install(build, guide.yamlContaining("inCluster"));
         shop.copyAdminKubeconfig();
         TargetUser user = new TargetUser(node, shop.directory().resolve("admin.kubeconfig"));
