@@ -27,9 +27,5 @@ record StoredResults(CurrentResource resource, HasMetadata defaulted, MethodStat
         };
     }
 
-    @Override
-    public boolean hasReturned(Step step) {
-        return step.role() == Role.EXTERNAL
-                && states.external().latestResult(step, defaulted).isPresent();
-    }
+    
 }

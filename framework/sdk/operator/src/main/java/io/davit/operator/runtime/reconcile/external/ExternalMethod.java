@@ -31,6 +31,7 @@ public final class ExternalMethod {
     private ExternalPhase phase = ExternalPhase.INITIAL;
     private @Nullable Call call;
     private boolean postponed;
+    private ExternalPhase.@Nullable Inputs inputsOfResult;
 
     ExternalMethod(ExternalTransitions transitions, ExternalCalls calls, ExternalResult result, Spread spread) {
         this.spread = spread;
@@ -71,6 +72,9 @@ public final class ExternalMethod {
 
     private StepOutcome enter(Transition transition) {
         phase = transition.phase();
+        if (phase.last() instanceof ExternalPhase.Succeeded success) {
+            inputsOfResult = success.inputs();
+        }
         if (phase instanceof ExternalPhase.Idle) {
             call = null;
         }
@@ -101,6 +105,12 @@ public final class ExternalMethod {
         return stored.map(value -> new StepOutcome(
                         new StepResult.Value(value, arguments.permit()), wasReady ? report.withoutProblems() : report))
                 .orElseGet(() -> new StepOutcome(new StepResult.InProgress(cause, wasReady), report));
+    }
+
+    /** Returns whether the last result is that of a call with these arguments. */
+    boolean hasResultFor(Arguments arguments) {
+        return (hasResultInMemory() && calls.inputsOf(arguments, result).equals(inputsOfResult))
+                || result.findResultFor(calls.api(), arguments).isPresent();
     }
 
     boolean isRestored(HasMetadata resource) {

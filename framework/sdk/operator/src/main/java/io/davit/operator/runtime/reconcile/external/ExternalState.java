@@ -66,6 +66,8 @@ public final class ExternalState {
         StepOutcome outcome = methodFor(arguments.step()).run(arguments, scope.now());
         if (outcome.result() instanceof StepResult.Present) {
             store.flush(); // nothing may depend on a result that a crash would lose
+        } else if (methodFor(arguments.step()).hasResultFor(arguments)) {
+            scope.confirmPreviousResult(arguments.step());
         }
         if (outcome.result() instanceof StepResult.InProgress call && call.first()) {
             boolean confirmed = !isUnconfirmed(arguments.step(), scope.resource());

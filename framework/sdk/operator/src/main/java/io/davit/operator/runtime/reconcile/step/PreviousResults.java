@@ -8,8 +8,5 @@ import java.util.List;
 public interface PreviousResults {
     List<?> of(Step step);
 
-    /** Returns whether the method has a last result. It is asked only if there are no items, so that result is empty. */
-    default boolean hasReturned(Step step) {
-        return false;
-    }
+    
 }

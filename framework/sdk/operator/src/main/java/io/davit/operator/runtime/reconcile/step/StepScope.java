@@ -7,8 +7,10 @@ import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,7 @@ public final class StepScope {
     private final PreviousResults previousResults;
     private final Map<String, StepResult> results = new HashMap<>();
     private final Map<String, TaskState<Object>> taskStates = new HashMap<>();
+    private final Set<String> confirmedMethods = new HashSet<>();
     private @Nullable HasMetadata resourceCopy;
     private @Nullable Problem specProblem;
 
@@ -41,6 +44,7 @@ public final class StepScope {
         StepScope copy = new StepScope(resource, currentSpec, now, previousResults);
         copy.results.putAll(results);
         copy.taskStates.putAll(taskStates);
+        copy.confirmedMethods.addAll(confirmedMethods);
         return copy;
     }
 
@@ -106,8 +110,14 @@ public final class StepScope {
         return previousResults.of(step);
     }
 
+    /** Records that a method's last result is that of the arguments which it has now. */
+    public void confirmPreviousResult(Step step) {
+        confirmedMethods.add(step.name());
+    }
+
+    /** Returns whether a last result can stand in for an unknown one. That there was none holds only for the same arguments. */
     boolean hasPreviousResult(Step step) {
-        return !previousResults.of(step).isEmpty() || previousResults.hasReturned(step);
+        return !previousResults.of(step).isEmpty() || confirmedMethods.contains(step.name());
     }
 
     /** Returns a copy of the resource. Consecutive calls share it until one of them modifies it. */

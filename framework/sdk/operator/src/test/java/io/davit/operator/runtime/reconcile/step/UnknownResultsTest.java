@@ -17,6 +17,7 @@ import io.davit.operator.runtime.reconcile.TestNamespace;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -79,17 +80,22 @@ class UnknownResultsTest {
     static final class Domains {
         volatile boolean failing;
 
+        @Related
+        Optional<Ref<Secret>> login(Site site) {
+            return Optional.of(site.getSpec().note()).filter("private"::equals).map(Ref::to);
+        }
+
         @External(keep = true)
-        Optional<String> domain(Site site) {
+        Optional<String> domain(Site site, Optional<Secret> login) {
             if (failing) {
                 throw new Waiting("Down", "the registrar is down");
             }
-            return Optional.empty();
+            return login.map(Resources::name);
         }
 
         @Desired("page")
         ConfigMap page(Site site, Optional<String> domain) {
-            return withText(site.getSpec().note());
+            return withText(site.getSpec().note() + " " + domain.orElse("none"));
         }
     }
 
@@ -127,20 +133,35 @@ class UnknownResultsTest {
     }
 
     @Test
-    void emptyLastResultHoldsUntilTheProcessEnds() {
+    void emptyLastResultHoldsOnlyForTheSameArguments() {
         Domains domains = new Domains();
         start(domains);
+
         domains.failing = true;
+        operator.advance(Duration.ofMinutes(11));
+        operator.settle("a");
+        operator.awaitCalls();
+        namespace.delete(ConfigMap.class, "a-page");
+        assertThat(operator.settle("a")).containsExactly("created ConfigMap a-page");
+        assertThat(namespace.condition("a", "Ready")).startsWith("False Down");
 
         namespace.edit("a", "note: second");
         operator.settle("a");
-        assertThat(textOf("page")).isEqualTo("second");
+        assertThat(textOf("page")).isEqualTo("first none");
+    }
 
-        operator.start(domains);
-        namespace.edit("a", "note: third");
+    @Test
+    void editThatNamesAMissingSecretIsNotAppliedWithTheEarlierNone() {
+        start(new Domains());
+
+        namespace.edit("a", "note: private");
         operator.settle("a");
-        assertThat(textOf("page")).isEqualTo("second");
-        assertThat(namespace.condition("a", "Ready")).startsWith("False Down");
+        assertThat(namespace.condition("a", "Ready")).startsWith("False Missing");
+        assertThat(textOf("page")).isEqualTo("first none");
+
+        namespace.create(Secret.class, "private", "");
+        operator.settle("a");
+        assertThat(textOf("page")).isEqualTo("private private");
     }
 
     private void start(Object bean) {
