@@ -9,7 +9,6 @@ import io.davit.operator.Ref;
 import io.davit.operator.Related;
 import io.davit.operator.Reported;
 import io.davit.operator.Selection;
-import io.davit.operator.Waiting;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.List;
@@ -23,19 +22,14 @@ class Proxies {
         return Selection.referringTo(proxy, route -> route.getSpec().proxy());
     }
 
-    @Related
+    @Related(required = false)
     List<Ref<Filter>> filters(Proxy proxy, List<Route> routes) {
         return routes.stream().flatMap(route -> route.getSpec().filters().stream()).map(Ref::<Filter>to).toList();
     }
 
     @Derived
-    String config(Proxy proxy, List<Route> routes, Outcome<List<Filter>> filters) {
-        List<Filter> existing = switch (filters) {
-            case Outcome.Success<List<Filter>> all -> all.value();
-            case Outcome.Missing<List<Filter>> missing -> missing.others().orElseThrow();
-            default -> throw new Waiting("FiltersUnknown", "the filters cannot be read");
-        };
-        return Nginx.config(routes, existing);
+    String config(Proxy proxy, List<Route> routes, List<Filter> filters) {
+        return Nginx.config(routes, filters);
     }
 
     @Desired

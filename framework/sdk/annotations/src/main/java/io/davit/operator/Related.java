@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
  * Ref}, an {@code Optional} or a {@code List} of them, or a {@link Selection}.
  *
  * <p>It may take the results of other methods, for example to follow a reference in a referenced object. Methods that
- * take a {@code List} of references wait until all of them exist.
+ * take a {@code List} of references wait until all of them exist, unless they are not {@link #required}.
  */
 @Documented
 @Target(ElementType.METHOD)
@@ -27,7 +27,7 @@ public @interface Related {
     /**
      * Whether methods that take a referenced object as an {@code Optional} wait while it is missing, so that an empty
      * argument means that no reference was given. Set it to {@code false} to run them without the object, as {@code
-     * optional: true} does for the Secret of a pod.
+     * optional: true} does for the Secret of a pod. A {@code List} of references then provides the objects that exist.
      */
     boolean required() default true;
 

@@ -3,7 +3,7 @@ package io.davit.operator.runtime.reconcile;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
-import io.davit.operator.plan.Shape.Cardinality;
+
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ValueCopy;
 import io.davit.operator.runtime.reconcile.dependent.DesiredObjects;
@@ -102,9 +102,8 @@ record ObjectSteps(
     /** What follows from a change that is held back serves only repairs too. */
     private static StepResult heldBack(Step step, StepResult result, Problem cause) {
         return switch (result) {
-            case StepResult.Absent ignored
-            when !step.relatedAnnotation().required() && step.resultShape().cardinality() != Cardinality.LIST ->
-                new StepResult.HeldBack(cause, List.of());
+            case StepResult.Absent absent
+            when !step.relatedAnnotation().required() -> new StepResult.HeldBack(cause, absent.others());
             case StepResult.Objects found -> new StepResult.HeldBack(cause, found.objects());
             case StepResult.Value(Object value, Permit ignored)
             when value != null -> new StepResult.HeldBack(cause, Arguments.asList(value));

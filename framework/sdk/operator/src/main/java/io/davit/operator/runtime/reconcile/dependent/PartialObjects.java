@@ -75,12 +75,11 @@ public record PartialObjects(OperatorPlan plan, MethodInvoker invoker, ApiClient
         Step step = arguments.step();
         String method = invoker.qualifiedName(step);
         Map<String, HasMetadata> related = new HashMap<>();
-        step.inputStepNames().forEach(source -> {
-            if (plan.step(source).role() == Role.RELATED
-                    && scope.resultOf(source) instanceof StepResult.Objects result) {
-                result.objects().forEach(each -> related.put(Kind.describe(each), each));
-            }
-        });
+        step.inputStepNames()
+                .map(plan::step)
+                .filter(source -> source.role() == Role.RELATED)
+                .flatMap(source -> scope.findObjectsOf(source).stream())
+                .forEach(result -> result.objects().forEach(each -> related.put(Kind.describe(each), each)));
         Map<String, Patch> patches = new LinkedHashMap<>();
         for (Object each : Arguments.asList(invoker.callForValue(arguments, scope))) {
             if (!(each instanceof HasMetadata returned)) {

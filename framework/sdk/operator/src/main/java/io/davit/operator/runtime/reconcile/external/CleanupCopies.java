@@ -40,7 +40,8 @@ public record CleanupCopies(ExternalPlan plan, ApiClient api, Events events, Sta
             copies.put(SPEC_KEY, contentToSave(stateStore.withoutStamps(resource)));
         }
         plan.cleanupCredentialSteps().forEach(step -> {
-            if (scope.resultOf(step.name()) instanceof StepResult.Objects result && mayReplaceCopies(step, result)) {
+            if (scope.findObjectsOf(step).orElse(null) instanceof StepResult.Objects result
+                    && mayReplaceCopies(step, result, scope.resultOf(step.name()) instanceof StepResult.Absent)) {
                 ArrayNode list = JsonNodeFactory.instance.arrayNode();
                 result.objects().forEach(object -> list.add(contentToSave(object)));
                 copies.put(step.name(), list);
@@ -56,9 +57,13 @@ public record CleanupCopies(ExternalPlan plan, ApiClient api, Events events, Sta
         }
     }
 
-    /** A guess may name other objects than those with which the work was done. */
-    private boolean mayReplaceCopies(Step step, StepResult.Objects result) {
-        return (result.permit().allows(Permit.DELETE)
+    /**
+     * A guess may name other objects than those with which the work was done.
+     *
+     * @param incomplete whether a referenced object is missing, whose copy must stay
+     */
+    private boolean mayReplaceCopies(Step step, StepResult.Objects result, boolean incomplete) {
+        return ((result.permit().allows(Permit.DELETE) && !incomplete)
                         || keysOf(result.objects()).containsAll(keysOf(withSavedCopies(step, List.of()))))
                 && !selectorMatchesFewerObjects(step, result.objects());
     }

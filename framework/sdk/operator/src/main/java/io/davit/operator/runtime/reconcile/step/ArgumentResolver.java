@@ -203,9 +203,10 @@ public final class ArgumentResolver {
             case StepResult.Objects present -> resolveObjects(step, input, scope, gates, present);
             case StepResult.Value present -> resolveValue(step, input, present);
             case StepResult.Absent absent ->
-                OptionalInputs.isRequired(plan, input)
+                OptionalInputs.waitsWhileMissing(plan, input)
                         ? new Blocked(absent.cause(), false)
-                        : Resolved.of(Optional.empty(), absent.permit());
+                        : resolveObjects(
+                                step, input, scope, gates, new StepResult.Objects(absent.others(), absent.permit()));
             case StepResult.Unknown unknown ->
                 OptionalInputs.waitsWhileUnknown(plan, input, scope)
                         ? resolveUnknown(step, input, scope, gates, unknown)

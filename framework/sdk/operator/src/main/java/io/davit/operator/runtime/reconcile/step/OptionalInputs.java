@@ -20,6 +20,12 @@ final class OptionalInputs {
                 || (source.role() == Role.RELATED && source.relatedAnnotation().required());
     }
 
+    /** Returns whether the method waits for a referenced object that does not exist. */
+    static boolean waitsWhileMissing(OperatorPlan plan, Input.Result input) {
+        return input.cardinality() == Cardinality.ONE
+                || plan.step(input.stepName()).relatedAnnotation().required();
+    }
+
     /** Returns whether the method waits while the result is unknown. Otherwise it receives the last one, or none. */
     static boolean waitsWhileUnknown(OperatorPlan plan, Input.Result input, StepScope scope) {
         Step source = plan.step(input.stepName());

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,17 @@ public final class StepScope {
     /** Returns null if the step has not run. */
     public @Nullable StepResult resultOf(String method) {
         return results.get(method);
+    }
+
+    /** Returns the objects that other methods receive from a step, unless they wait for it. */
+    public Optional<StepResult.Objects> findObjectsOf(Step step) {
+        return switch (resultOf(step.name())) {
+            case StepResult.Objects found -> Optional.of(found);
+            case StepResult.Absent absent
+            when !step.relatedAnnotation().required() ->
+                Optional.of(new StepResult.Objects(absent.others(), absent.permit()));
+            case null, default -> Optional.empty();
+        };
     }
 
     /** Returns what a step's result permits, which is nothing until the step has run. */
