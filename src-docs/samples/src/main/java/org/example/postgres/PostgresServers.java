@@ -5,10 +5,10 @@ import static io.davit.operator.Resources.name;
 import static java.util.Objects.requireNonNullElse;
 
 import io.davit.operator.Desired;
+import io.davit.operator.Live;
 import io.davit.operator.Operator;
 import io.davit.operator.PodTemplates;
 import io.davit.operator.Ready;
-import io.davit.operator.Ref;
 import io.davit.operator.Related;
 import io.davit.operator.Reported;
 import io.davit.operator.RestartOnChange;
@@ -57,15 +57,11 @@ class PostgresServers {
                 """).with("labels", labels(server)).as(Service.class);
     }
 
-    @Related(required = false)
-    Ref<StatefulSet> running(PostgresServer server) {
-        return Ref.to(name(server, "", StatefulSet.class));
-    }
-
     /** Exists only while an upgrade is pending. */
     @Desired(value = "migration", once = true)
-    Optional<Job> migration(PostgresServer server, Optional<StatefulSet> running, Service service, Secret superuser) {
-        boolean outdated = running.isPresent() && !version(running.get()).equals(server.getSpec().version());
+    Optional<Job> migration(PostgresServer server, @Live Optional<StatefulSet> postgres,
+            Service service, Secret superuser) {
+        boolean outdated = postgres.isPresent() && !version(postgres.get()).equals(server.getSpec().version());
         if (!outdated) {
             return Optional.empty();
         }

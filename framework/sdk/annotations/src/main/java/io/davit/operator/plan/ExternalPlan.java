@@ -32,7 +32,7 @@ public final class ExternalPlan {
     }
 
     private void collectCleanupDependencies(Step step) {
-        step.inputStepNames()
+        Stream.concat(step.inputStepNames(), step.liveStepNames())
                 .filter(cleanupDependencyNames::add)
                 .map(plan::step)
                 .filter(source -> source.role() == Role.RELATED

@@ -147,6 +147,23 @@ public record OperatorPlan(
                         .anyMatch(source -> source.role() == Role.OBSERVED || dependsOnObservation(source));
     }
 
+    /** Returns whether a method that runs before this one takes its live objects. An observation is repeated instead. */
+    public boolean isReadEarlier(Step source) {
+        for (Step step : steps) {
+            if (step.name().equals(source.name())) {
+                break;
+            }
+            for (Input input : step.inputs()) {
+                if (input instanceof Input.Live live
+                        && step.role() != Role.OBSERVED
+                        && live.stepName().equals(source.name())) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** Returns the {@code @Ready} method for the objects of a method, if there is one. */
     public Optional<Step> findReadinessStep(Step source) {
         return steps(Role.READY)

@@ -7,6 +7,7 @@ import io.davit.operator.Done;
 import io.davit.operator.Events;
 import io.davit.operator.ExternalIdentity;
 import io.davit.operator.HomeCluster;
+import io.davit.operator.Live;
 import io.davit.operator.Now;
 import io.davit.operator.Operator;
 import io.davit.operator.Outcome;
@@ -245,6 +246,10 @@ final class PlanReader {
             return new Input.Time();
         }
         Shape shape = resultShape(source);
+        if (parameter.isAnnotationPresent(Live.class)) {
+            validateLiveParameter(method, parameter, source);
+            return new Input.Live(parameter.getName(), expectedShape.cardinality());
+        }
         if (parameter.getType() == TaskState.class) {
             if (roleOf(source) != Role.TASK
                     || !replaceVoidWithDone(expectedShape).type().isAssignableFrom(shape.type())) {
@@ -319,12 +324,27 @@ final class PlanReader {
         }
     }
 
+    private void validateLiveParameter(Method method, Parameter parameter, Method source) {
+        Shape declared = parameterShape(method, parameter);
+        Shape live = resultShape(source).orNone();
+        if (roleOf(source) != Role.DESIRED) {
+            errors.add("%s: @Live applies only to the dependents of a @Desired method, not to '%s'"
+                    .formatted(qualifiedName(method), parameter.getName()));
+        } else if (source.equals(method) || roleOf(method) == Role.CLEANUP || roleOf(method) == Role.READY) {
+            errors.add("%s receives the live objects of '%s' anyway; remove @Live"
+                    .formatted(qualifiedName(method), parameter.getName()));
+        } else if (parameter.getType() == Outcome.class
+                || declared.cardinality() != live.cardinality()
+                || !declared.type().isAssignableFrom(live.type())) {
+            errors.add("%s: '%s' is @Live, so it may not exist yet; declare it as %s"
+                    .formatted(qualifiedName(method), parameter.getName(), live));
+        }
+    }
+
     private void validatePreviousResultParameter(Method method, Parameter parameter, Shape expectedShape, Shape shape) {
-        Shape.Cardinality cardinality =
-                shape.cardinality() == Shape.Cardinality.LIST ? Shape.Cardinality.LIST : Shape.Cardinality.OPTIONAL;
-        if (expectedShape.cardinality() != cardinality) {
+        if (expectedShape.cardinality() != shape.orNone().cardinality()) {
             errors.add("%s: '%s' is the method's previous result, which may not exist yet; declare it as %s"
-                    .formatted(qualifiedName(method), parameter.getName(), new Shape(cardinality, shape.type())));
+                    .formatted(qualifiedName(method), parameter.getName(), shape.orNone()));
         }
     }
 

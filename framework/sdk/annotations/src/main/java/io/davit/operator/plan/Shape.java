@@ -54,6 +54,11 @@ public record Shape(Cardinality cardinality, Class<?> type) {
                 : new Shape(Cardinality.ONE, container);
     }
 
+    /** Returns the shape that can also have no object. */
+    Shape orNone() {
+        return cardinality == Cardinality.ONE ? new Shape(Cardinality.OPTIONAL, type) : this;
+    }
+
     /** Returns the type as written in source code, such as {@code List<Secret>}. */
     @Override
     public String toString() {

@@ -199,6 +199,12 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
         return isInTarget() ? Stream.concat(arguments, Stream.of(targetMethod())) : arguments;
     }
 
+    /** Returns the names of the methods whose live objects this one takes, without needing their results. */
+    public Stream<String> liveStepNames() {
+        return inputs.stream()
+                .flatMap(input -> input instanceof Input.Live live ? Stream.of(live.stepName()) : Stream.empty());
+    }
+
     /** Returns whether the method takes its own previous result. */
     public boolean hasPreviousResultParameter() {
         return inputs.stream().anyMatch(Input.Previous.class::isInstance);

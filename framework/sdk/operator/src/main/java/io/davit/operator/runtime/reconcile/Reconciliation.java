@@ -207,7 +207,10 @@ record Reconciliation(
             Report rollback = plan.isGuarded(step) && result instanceof StepResult.Unknown
                     ? catching(step.name(), () -> round.membership().rollBack(step, scope, resource.get()))
                     : Report.EMPTY;
-            return new StepOutcome(result, outcome.report().and(rollback));
+            // The operator's own writes trigger no reconciliation.
+            boolean outdatesArguments = !outcome.report().actions().isEmpty() && plan.isReadEarlier(step);
+            return new StepOutcome(result, outcome.report().and(rollback))
+                    .and(outdatesArguments ? Requeue.IMMEDIATELY : Requeue.NEVER);
         }
 
         private void recordPlacement(Map<String, String> annotations) {

@@ -59,7 +59,10 @@ public record ChangePlanner(
         Object result = invoker.callForValue(arguments, scope);
         previousHashes.forEach((object, hash) -> requireUnmodified(object, hash, method));
 
-        List<HasMetadata> previous = step.hasPreviousResultParameter() ? List.copyOf(previousHashes.keySet()) : null;
+        // What was decided without an object, as before its adoption, must not overwrite it.
+        List<? extends HasMetadata> previous = step.hasPreviousResultParameter()
+                ? List.copyOf(previousHashes.keySet())
+                : plan.isReadEarlier(step) ? caches.listDependents(owner, step) : null;
         SingletonSupplier<Long> inputs = SingletonSupplier.of(() -> ArgumentDigest.ofSources(api, plan, step, scope));
         Map<ObjectId, DesiredObject<?>> desired = new LinkedHashMap<>();
         for (Object each : Arguments.asList(result)) {

@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile.finalization;
 
 import io.davit.operator.Events;
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.reconcile.external.ExternalMethod;
@@ -62,7 +63,10 @@ public record CleanupArguments(
             this.cleanup = cleanup;
             this.state = state;
             this.tasks = tasks;
-            this.scope = new StepScope(resource, now, step -> List.of());
+            this.scope = new StepScope(
+                    resource,
+                    now,
+                    step -> step.role() == Role.DESIRED ? withSavedCopies(step, liveObjects(step)) : List.of());
         }
 
         Collected run() {

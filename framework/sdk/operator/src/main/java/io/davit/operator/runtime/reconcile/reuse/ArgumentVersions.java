@@ -42,6 +42,7 @@ final class ArgumentVersions {
             case Input.EventRecorderInput ignored -> OptionalLong.of(0);
             case Input.HomeClusterInput ignored -> OptionalLong.of(0);
             case Input.Previous ignored -> versionOfObjects(value);
+            case Input.Live ignored -> versionOfObjects(value);
             case Input.Result result ->
                 switch (plan.step(result.stepName()).role()) {
                     case Role.DESIRED, Role.RELATED -> versionOfObjects(value);

@@ -56,13 +56,30 @@ public final class ArgumentDigest {
 
     /**
      * Returns a hash of what a method's result may depend on. A derived value counts by its own inputs, because it could
-     * differ on every call.
+     * differ on every call. So do live objects, together with their status, because they could follow from this very result.
      */
     public static long ofSources(ApiClient api, OperatorPlan plan, Step step, StepScope scope) {
         ArgumentDigest digest = new ArgumentDigest(ArgumentDigest::versionOf);
         digest.addResource(api, scope.resource());
-        for (Step source : MethodWalk.ofInputs(plan, step, each -> each.role() == Role.DERIVED)
-                .steps()) {
+        List<Step> sources = sourcesOf(plan, step);
+        digest.addResults(sources, scope);
+        Stream.concat(Stream.of(step), sources.stream().filter(each -> each.role() == Role.DERIVED))
+                .flatMap(Step::liveStepNames)
+                .map(plan::step)
+                .forEach(source -> {
+                    digest.addResults(sourcesOf(plan, source), scope);
+                    scope.previousResultOf(source)
+                            .forEach(each -> digest.parts.add(api.tree((HasMetadata) each).get("status")));
+                });
+        return Digest.compute(digest.parts);
+    }
+
+    private static List<Step> sourcesOf(OperatorPlan plan, Step step) {
+        return MethodWalk.ofInputs(plan, step, each -> each.role() == Role.DERIVED).steps();
+    }
+
+    private void addResults(List<Step> sources, StepScope scope) {
+        for (Step source : sources) {
             Object result = switch (scope.resultOf(source.name())) {
                 case StepResult.Objects found -> found.objects();
                 case StepResult.Absent absent -> absent.others();
@@ -70,10 +87,9 @@ public final class ArgumentDigest {
                 case StepResult.InProgress running -> scope.previousResultOf(source);
                 case null, default -> null;
             };
-            digest.addArgument(result, digest.parts);
-            digest.addArgument(scope.taskStateOf(source.name()), digest.parts);
+            addArgument(result, parts);
+            addArgument(scope.taskStateOf(source.name()), parts);
         }
-        return Digest.compute(digest.parts);
     }
 
     private long of(ApiClient api, Arguments resolved) {
@@ -81,6 +97,7 @@ public final class ArgumentDigest {
         for (int i = 1; i < resolved.values().size(); i++) {
             Input input = resolved.step().inputs().get(i);
             if (input instanceof Input.Result
+                    || input instanceof Input.Live
                     || input instanceof Input.OutcomeInput
                     || input instanceof Input.TaskStateInput) {
                 addArgument(resolved.values().get(i), parts);
