@@ -27,6 +27,10 @@ public record GatewayCondition(
                 : of(Type.Programmed, "False", "Pending", "The configuration is being rolled out");
     }
 
+    static GatewayCondition notProgrammed(String cause) {
+        return of(Type.Programmed, "False", "Invalid", cause);
+    }
+
     static GatewayCondition unknown(Type type, String message) {
         return of(type, "Unknown", "Pending", message);
     }

@@ -3,8 +3,8 @@ package org.example.gateway;
 import io.davit.operator.Derived;
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
-import io.davit.operator.Outcome;
-import io.davit.operator.Ready;
+import io.davit.operator.Problems;
+import io.davit.operator.Problems.Severity;
 import io.davit.operator.Ref;
 import io.davit.operator.Related;
 import io.davit.operator.Reported;
@@ -43,8 +43,15 @@ class Proxies {
     }
 
     @Reported
-    Proxy.Status status(Proxy proxy, List<Route> routes, @Ready Outcome<Deployment> server) {
-        boolean rolledOut = server instanceof Outcome.Success;
-        return new Proxy.Status(routes.size(), List.of(GatewayCondition.programmed(rolledOut)));
+    Proxy.Status status(Proxy proxy, List<Route> routes) {
+        return new Proxy.Status(routes.size(), List.of());
+    }
+
+    @Reported
+    GatewayCondition programmed(Proxy proxy, Problems problems) {
+        Problems errors = problems.only(Severity.FAILED, Severity.STALLED);
+        return errors.isEmpty()
+                ? GatewayCondition.programmed(problems.isReady())
+                : GatewayCondition.notProgrammed(errors.message());
     }
 }

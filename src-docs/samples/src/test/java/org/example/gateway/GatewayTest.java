@@ -96,6 +96,14 @@ class GatewayTest {
         awaitConfig("old", "server {\n  listen 8080;\n}\n");
     }
 
+    @Test void conditionNamesThePodThatCannotStart() {
+        implementation = Implementation.ANNOTATIONS;
+        proxy("edge", "registry.invalid/nginx");
+
+        cluster.await(Proxy.class, "edge", it -> describe(it.getStatus().conditions(), it).toString()
+                .matches(".*Programmed=False Invalid: .*ImagePullBackOff.*"));
+    }
+
     @Test void takeoverAndMoveBackRestartNoPodAndChangeNoStatus(KubernetesClient client) {
         moveTo(Implementation.RECONCILERS);
         filter("tenant");

@@ -16,7 +16,7 @@ import java.lang.annotation.Target;
  * List} no longer includes are deleted. Throwing an exception or returning {@code null} deletes nothing.
  *
  * <p>A kind of another API group may be missing from the cluster. Only the resources that want such an object wait for
- * its CRD, and with {@code awaited = false} none does.
+ * its CRD, and with {@code awaited = false} none does. The message of {@code Ready} then names the missing kind.
  *
  * <p>Objects are not pruned while one of the method's {@code Optional} arguments is empty because another method failed
  * or waits. A PVC is not pruned while one of the resource's pods or workloads names it. A ConfigMap, Secret or service

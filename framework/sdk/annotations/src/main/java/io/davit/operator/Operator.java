@@ -17,8 +17,8 @@ import org.springframework.stereotype.Component;
  * should hold beans, not state.
  *
  * <p>Parameters of the types {@link Now}, {@link Events}, {@link Progress}, {@link TaskContext}, {@link HomeCluster},
- * {@link ExternalIdentity}, {@link Admission} and {@link Disruption} are resolved by type. The second parameter of a
- * {@link BeforeDisruption} or {@link Join} method is the member. Any other parameter after the resource receives the
+ * {@link ExternalIdentity}, {@link Admission}, {@link Disruption} and {@link Problems} are resolved by type. The second
+ * parameter of a {@link BeforeDisruption} or {@link Join} method is the member. Any other parameter after the resource receives the
  * result of the method with the same name.
  *
  * <pre>{@code
@@ -84,7 +84,8 @@ public @interface Operator {
     /**
      * Whether the status gets {@code observedGeneration} and the conditions {@code Ready}, {@code Reconciling} and {@code
      * Stalled}. Turn this off to keep a status that is already published. It then has only what the {@link Reported}
-     * methods return, and problems are recorded as Events. Such an operator cannot have a {@link Task}.
+     * methods return, and those can take the {@link Problems}. Failures are recorded as Warning Events, and waits as
+     * Normal ones. Such an operator cannot have a {@link Task}.
      */
     boolean standardConditions() default true;
 

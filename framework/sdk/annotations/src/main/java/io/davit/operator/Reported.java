@@ -12,6 +12,7 @@ import java.lang.annotation.Target;
  * <p>A condition is a fabric8 {@code Condition}, or of the class that the status has in its field {@code conditions}. The
  * framework sets its {@code lastTransitionTime} and {@code observedGeneration}, and adds the {@linkplain
  * Operator#standardConditions standard conditions}. To report why another method has no result, take its {@link Outcome}.
+ * To report on the whole reconcile, take the {@link Problems}.
  *
  * <p>The reported fields keep their values while the method waits or fails. Its conditions are removed meanwhile,
  * unless the standard conditions are turned off.

@@ -24,6 +24,9 @@ public sealed interface Input {
     /** The result of another method, or why it has none. */
     record OutcomeInput(Result result) implements Input {}
 
+    /** The problems of the reconciliation, which are known only after all other methods have run. */
+    record ProblemsInput() implements Input {}
+
     /** The Event recorder. */
     record EventRecorderInput() implements Input {}
 

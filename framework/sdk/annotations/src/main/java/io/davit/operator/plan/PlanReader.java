@@ -11,6 +11,7 @@ import io.davit.operator.Live;
 import io.davit.operator.Now;
 import io.davit.operator.Operator;
 import io.davit.operator.Outcome;
+import io.davit.operator.Problems;
 import io.davit.operator.Progress;
 import io.davit.operator.Ready;
 import io.davit.operator.RestartOnChange;
@@ -215,6 +216,9 @@ final class PlanReader {
         }
         if (parameter.getType() == Events.class) {
             return new Input.EventRecorderInput();
+        }
+        if (parameter.getType() == Problems.class) {
+            return new Input.ProblemsInput();
         }
         if (parameter.getType() == HomeCluster.class) {
             return new Input.HomeClusterInput();

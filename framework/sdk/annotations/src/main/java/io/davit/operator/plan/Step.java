@@ -210,6 +210,11 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
         return inputs.stream().anyMatch(Input.Previous.class::isInstance);
     }
 
+    /** Returns whether the method takes the problems of the reconciliation, and so runs after all others. */
+    public boolean takesProblems() {
+        return inputs.contains(new Input.ProblemsInput());
+    }
+
     /** Returns whether the method runs in the background, outside the reconciliation. */
     public boolean runsInBackground() {
         return role == Role.TASK || inputs.stream().anyMatch(Input.Progress.class::isInstance);

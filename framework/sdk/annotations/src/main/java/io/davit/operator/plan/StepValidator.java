@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 
@@ -94,6 +95,29 @@ final class StepValidator {
         new SideEffectValidator(operatorClass, resourceType, steps, errors).validate(step);
         IntStream.range(0, step.method().getParameterCount()).forEach(index -> validateReadyParameter(step, index));
         resultValidator.validateRestartOnChange(step);
+        if (step.takesProblems()) {
+            validateProblemsParameter(step);
+        }
+    }
+
+    private void validateProblemsParameter(Step step) {
+        if (step.role() != Role.REPORTED) {
+            errors.add(qualifiedName(step) + " takes the Problems; only a @Reported method runs after they are known");
+            return;
+        }
+        Stream<String> awaited = step.inputs().stream()
+                .flatMap(input -> input instanceof Input.Result result ? Stream.of(result.stepName()) : Stream.empty());
+        Stream<String> inTargets = step.liveStepNames()
+                .filter(name -> steps.stream().anyMatch(each -> each.name().equals(name) && each.isInTarget()));
+        Stream.concat(awaited, inTargets)
+                .forEach(name -> errors.add(
+                        "%s could not report the Problems while it waits for '%s'; take that as an Outcome"
+                                .formatted(qualifiedName(step), name)));
+        if (!statusClass.isConditionOf(step)
+                && steps.stream().anyMatch(each -> each.role() == Role.TASK && !each.isVoid())) {
+            errors.add(qualifiedName(step)
+                    + " takes the Problems, which depend on the status that a task shares with it; return a condition");
+        }
     }
 
     private void validateDerived(Step step) {

@@ -121,7 +121,7 @@ record Reconciliation(
                     preparation.restoreFinalizers(resource, states);
                     return Report.EMPTY;
                 });
-                return writeStatus(begin(resource.get(), false), found -> new Diagnosis.Explained(found, true));
+                return writeStatus(begin(resource.get(), false), Diagnosis.Explained::asItIs);
             }
             Preparation.Result prepared = preparation.run(resource, states, now);
             add(prepared.rejection());
@@ -160,6 +160,28 @@ record Reconciliation(
             return writeStatus(scope, found -> diagnosis.explain(found, scope, resource.get(), round.membership()));
         }
 
+        /** Calls the methods that take the problems, and again those whose {@code Outcome} has got a pod's cause. */
+        private ReportedStatus reportDiagnosis(StepScope scope, Diagnosis.Explained explained, ReportedStatus early) {
+            List<Step> steps = plan.steps(Role.REPORTED)
+                    .filter(step -> step.takesProblems()
+                            || (reportsOutcome(step)
+                                    && scope.resultOf(step.name()) instanceof StepResult.Value
+                                    && step.inputStepNames().anyMatch(explained.podCauses()::containsKey)))
+                    .toList();
+            if (steps.isEmpty() || Annotations.isPaused(resource.get()) || isUnreadable()) {
+                return early;
+            }
+            scope.setDiagnosis(report, explained.podCauses());
+            steps.forEach(step -> add(step, scope, runReported(step, scope)));
+            return explained.complete()
+                    ? ReportedStatus.of(plan, scope, statusWriter)
+                    : ReportedStatus.keepingProblems(plan, scope, statusWriter, resource.get());
+        }
+
+        private boolean isUnreadable() {
+            return Unreadable.findMarker(resource.get()).isPresent();
+        }
+
         private Report prune(StepScope scope) {
             BooleanSupplier undesired = () -> objects.pruners().hasUndesired(resource.get(), scope);
             return occasion.reuse()
@@ -186,7 +208,7 @@ record Reconciliation(
                 case EXTERNAL ->
                     Optional.of(
                             runStep(step, scope, arguments -> states.external().run(arguments, scope)));
-                case REPORTED -> Optional.of(runStep(step, scope, arguments -> invoker.compute(arguments, scope)));
+                case REPORTED -> step.takesProblems() ? Optional.empty() : Optional.of(runReported(step, scope));
                 case TASK ->
                     Optional.of(runTask(step, scope, () -> round.membership().findDisruption(step, resource.get())));
                 case OBSERVED -> {
@@ -195,6 +217,10 @@ record Reconciliation(
                 }
                 default -> Optional.empty(); // called by other steps
             };
+        }
+
+        private StepOutcome runReported(Step step, StepScope scope) {
+            return runStep(step, scope, arguments -> invoker.compute(arguments, scope));
         }
 
         private StepOutcome runObjectStep(Step step, StepScope scope) {
@@ -229,10 +255,10 @@ record Reconciliation(
                     scope.hasCurrentSpec() ? disruption : () -> Optional.of(rejectedSpec));
         }
 
-        /** No method can run, except those that stand in for the standard conditions. */
+        /** No method can run, except those that take the problems or stand in for the standard conditions. */
         private Result reportRejection(Problem cause) {
-            if (plan.writesStandardConditions()
-                    || Unreadable.findMarker(resource.get()).isPresent()) {
+            boolean standard = plan.writesStandardConditions();
+            if ((standard && plan.steps().stream().noneMatch(Step::takesProblems)) || isUnreadable()) {
                 return explainAndWriteStatus(begin(resource.get(), false));
             }
             StepScope scope = begin(
@@ -244,8 +270,7 @@ record Reconciliation(
                     .run(
                             scope,
                             step -> Optional.of(
-                                    reportsOutcome(step)
-                                            ? runStep(step, scope, arguments -> invoker.compute(arguments, scope))
+                                    !standard && reportsOutcome(step) && !step.takesProblems() ? runReported(step, scope)
                                             : StepOutcome.of(new StepResult.Unavailable(cause)))));
             return explainAndWriteStatus(scope);
         }
@@ -327,14 +352,14 @@ record Reconciliation(
         }
 
         private Result writeStatus(StepScope scope, Function<Report, Diagnosis.Explained> explanation) {
-            ReportedStatus reported = ReportedStatus.of(plan, scope, statusWriter);
+            ReportedStatus early = ReportedStatus.of(plan, scope, statusWriter);
             boolean presumedReady = presumeReady(scope);
-            if (!presumedReady || reported.complete()) {
-                add(tasks.validateStatus(reported.status()));
+            if (!presumedReady || early.complete()) {
+ add(tasks.validateStatus(early.status()));
             }
             attempt("tasks", () -> taskCopies.save(resource, tasks));
             attempt("rollout", () -> rollout.finish(presumedReady ? Optional.empty() : Optional.of(report.problems())));
-            if (presumedReady && !reported.complete() && !report.hasProblems()) {
+            if (presumedReady && !early.complete() && !report.hasProblems()) {
                 Optional<HasMetadata> updated = rollout.condition()
                         .filter(any -> plan.writesStandardConditions())
                         .flatMap(pending -> statusWriter.addCondition(resource.get(), pending, now));
@@ -342,6 +367,7 @@ record Reconciliation(
             }
             Diagnosis.Explained explained = explanation.apply(report);
             report = objects.placements().nameTargets(explained.report(), scope);
+            ReportedStatus reported = reportDiagnosis(scope, explained, early);
             List<Condition> conditions = new ArrayList<>();
             if (plan.writesStandardConditions()) {
                 states.external().proofCondition(resource.get()).ifPresent(conditions::add);
@@ -361,7 +387,7 @@ record Reconciliation(
                     : occasion.mayDelayMessage() ? StatusTolerance.MESSAGE : StatusTolerance.NONE;
             StatusWrite<HasMetadata> write = statusWriter.write(
                     resource.get(),
-                    new StatusContent(status, conditions, reported.exhaustive(), report.problems(), false, tolerance),
+                    new StatusContent(status, conditions, reported.exhaustive(), report.problems(), report.warnings(), false, tolerance),
                     now);
             add(Report.retrying(write.rejections()));
             add(tasks.onStatusWritten(write));

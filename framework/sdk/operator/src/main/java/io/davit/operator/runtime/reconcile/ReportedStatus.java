@@ -9,6 +9,7 @@ import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +25,16 @@ import org.jspecify.annotations.Nullable;
 record ReportedStatus(@Nullable Object status, List<Condition> conditions, boolean exhaustive, boolean complete) {
 
     static ReportedStatus of(OperatorPlan plan, StepScope scope, StatusWriter<?> writer) {
+        return of(plan, scope, writer, List.of(), false);
+    }
+
+    /** Keeps what the methods that take the problems have last reported, because a cause is still being looked for. */
+    static ReportedStatus keepingProblems(OperatorPlan plan, StepScope scope, StatusWriter<?> writer, HasMetadata stored) {
+        return of(plan, scope, writer, writer.storedConditions(stored), true);
+    }
+
+    private static ReportedStatus of(
+            OperatorPlan plan, StepScope scope, StatusWriter<?> writer, List<Condition> stored, boolean keepsProblems) {
         Object status = null;
         boolean exhaustive = true;
         boolean complete = true;
@@ -34,9 +45,16 @@ record ReportedStatus(@Nullable Object status, List<Condition> conditions, boole
                 continue;
             }
             complete &= result.permit().allows(Permit.DELETE);
+            boolean kept = keepsProblems && step.takesProblems();
             for (Object each : Arguments.asList(Objects.requireNonNull(result.value()))) {
                 if (each != null && writer.statusClass().isConditionOf(step)) {
-                    conditions.add(writer.toCondition(each));
+                    Condition condition = writer.toCondition(each);
+                    conditions.add(stored.stream()
+                            .filter(old -> kept && Objects.equals(old.getType(), condition.getType()))
+                            .findFirst()
+                            .orElse(condition));
+                } else if (each != null && kept) {
+                    exhaustive = false;
                 } else if (each != null) {
                     status = each;
                 }

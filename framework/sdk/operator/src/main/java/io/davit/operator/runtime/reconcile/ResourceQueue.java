@@ -253,6 +253,7 @@ public final class ResourceQueue {
                         report.actions(),
                         report.problems(),
                         next),
+                report.warnings(),
                 polled);
     }
 

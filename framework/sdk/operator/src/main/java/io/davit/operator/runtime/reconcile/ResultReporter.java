@@ -21,13 +21,13 @@ record ResultReporter(
         String operatorName,
         Explanations explanations,
         EventRecorder events,
-        StatusWriter<?> statusWriter,
+        StatusWriter<HasMetadata> statusWriter,
         ResourceMeters meters) {
     /** Users set the log level by this name. */
     private static final Logger LOG = LoggerFactory.getLogger(RunningOperator.class);
 
     /** @param polled whether only a timer caused the reconciliation, which is then no news unless it has another result */
-    void report(HasMetadata resource, Explanation explanation, boolean polled) {
+    void report(HasMetadata resource, Explanation explanation, List<Problem> warnings, boolean polled) {
         String key = Key.of(resource).toString();
         if (ReconcileEvents.isEnabledFor(resource)
                 && !(polled
@@ -52,9 +52,24 @@ record ResultReporter(
             LOG.info("{}: {}", explanation.resource(), summarize(explanation.actions()));
         }
         // Without conditions, as for a built-in kind, only an Event can tell what a resource waits for.
-        explanation.waitingFor().stream()
-                .filter(problem -> problem.severity() != Severity.WAITING || !statusWriter.storesConditions())
-                .forEach(problem -> warn(resource, problem));
+        for (Problem problem : explanation.waitingFor()) {
+            if (problem.severity() == Severity.WAITING && statusWriter.storesConditions()) {
+                continue;
+            }
+            if (problem.fault()) {
+                warn(resource, problem);
+            } else {
+                inform(resource, problem);
+            }
+        }
+        if (!warnings.isEmpty() && (!statusWriter.storesConditions() || statusWriter.sharesReadiness(resource))) {
+            warnings.forEach(warning -> inform(resource, warning));
+        }
+    }
+
+    /** The many waits of a rollout must not use up the rate limit that a failure needs. */
+    private void inform(HasMetadata resource, Problem problem) {
+        events.recordApart(resource, operatorName, EventRecorder.Type.Normal, problem.reason(), problem.toString());
     }
 
     void count(HasMetadata resource, List<Problem> problems) {

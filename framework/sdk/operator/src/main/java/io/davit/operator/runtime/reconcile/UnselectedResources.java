@@ -119,7 +119,8 @@ record UnselectedResources(
                                 tasks.conditions(),
                                 false,
                                 problems,
-                                true,
+ List.of(),
+ true,
                                 StatusTolerance.NONE),
                         now)
                 .updated()

@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.status;
 
 import io.davit.operator.runtime.event.CredentialRedactor;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,13 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param reason a single CamelCase word
  * @param message a sentence
  * @param failedObject set if the problem is that an object has failed permanently
+ * @param fault whether something is wrong, as opposed to taking its time. The operator also waits for some faults to end.
  */
 public record Problem(
         @Nullable String method,
         Severity severity,
         String reason,
         String message,
-        @Nullable FailedObject failedObject) {
+        @Nullable FailedObject failedObject,
+        boolean fault) {
 
     /**
      * An object that has failed permanently.
@@ -28,10 +31,23 @@ public record Problem(
     /** The reason while an ordinary change takes effect. */
     public static final String PROGRESSING = "Progressing";
 
+    /** The reasons for waiting that no healthy resource has. */
+    private static final Set<String> FAULT_REASONS =
+            Set.of("Exists", "MissingKind", "StateKeyMissing", "TargetUnavailable", "Timeout");
+
     /** Normalizes the reason and redacts credentials from the message. */
     public Problem {
         reason = ResourceConditions.normalizeReason(reason);
         message = CredentialRedactor.redact(message);
+    }
+
+    public Problem(
+            @Nullable String method,
+            Severity severity,
+            String reason,
+            String message,
+            @Nullable FailedObject failedObject) {
+        this(method, severity, reason, message, failedObject, severity != Severity.WAITING || FAULT_REASONS.contains(reason));
     }
 
     public Problem(@Nullable String method, Severity severity, String reason, String message) {
@@ -39,7 +55,11 @@ public record Problem(
     }
 
     public Problem withMessage(String other) {
-        return new Problem(method, severity, reason, other, failedObject);
+        return new Problem(method, severity, reason, other, failedObject, fault);
+    }
+
+    public Problem asFault() {
+        return new Problem(method, severity, reason, message, failedObject, true);
     }
 
     /** How the problem can be resolved. */

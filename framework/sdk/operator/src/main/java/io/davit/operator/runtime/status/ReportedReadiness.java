@@ -48,9 +48,12 @@ public record ReportedReadiness(
     }
 
     private static Optional<Instant> lastTransitionTime(JsonNode condition) {
+        return parseTime(condition.path("lastTransitionTime").asText());
+    }
+
+    static Optional<Instant> parseTime(@Nullable String time) {
         try {
-            return Optional.of(
-                    Instant.parse(condition.path("lastTransitionTime").asText()));
+            return Optional.ofNullable(time).map(Instant::parse);
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }

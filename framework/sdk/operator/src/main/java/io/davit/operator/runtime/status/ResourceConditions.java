@@ -104,7 +104,7 @@ final class ResourceConditions {
                 && stored.stream()
                         .filter(each -> READY_TYPE.equals(each.getType()))
                         .anyMatch(each -> "True".equals(each.getStatus())
-                                ? READY_MESSAGE.equals(each.getMessage())
+                                ? String.valueOf(each.getMessage()).startsWith(READY_MESSAGE)
                                 : !own.isEmpty());
         return Stream.concat(own.stream(), ownReady ? Stream.of(READY_TYPE) : Stream.empty())
                 .collect(Collectors.toSet());
@@ -117,11 +117,12 @@ final class ResourceConditions {
                 : text.substring(0, Character.isHighSurrogate(text.charAt(limit - 1)) ? limit - 1 : limit) + "…";
     }
 
-    static List<Condition> compute(
-            List<Problem> problems, List<Condition> reported, List<Condition> before, long generation, Instant now) {
+    static List<Condition> compute(StatusContent content, List<Condition> before, long generation, Instant now) {
+        List<Problem> problems = content.problems();
         List<Condition> conditions = new ArrayList<>();
         if (problems.isEmpty()) {
-            conditions.add(newCondition(READY_TYPE, true, "Reconciled", READY_MESSAGE));
+            String skipped = content.warnings().isEmpty() ? "" : ", except for " + formatMessage(content.warnings());
+            conditions.add(newCondition(READY_TYPE, true, "Reconciled", READY_MESSAGE + skipped));
         } else {
             Problem first = problems.getFirst();
             String message = formatMessage(problems);
@@ -133,7 +134,7 @@ final class ResourceConditions {
                             newCondition(STALLED_TYPE, true, problem.reason(), formatMessage(List.of(problem))))
                     .orElseGet(() -> newCondition(RECONCILING_TYPE, true, first.reason(), message)));
         }
-        reported.stream().map(each -> new ConditionBuilder(each).build()).forEach(conditions::add);
+        content.conditions().stream().map(each -> new ConditionBuilder(each).build()).forEach(conditions::add);
         conditions.forEach(each -> {
             each.setObservedGeneration(generation);
             each.setLastTransitionTime(lastTransitionTime(each, before, now));

@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -124,6 +125,17 @@ public final class StatusWriter<P extends HasMetadata> {
                 : StatusContract.isCurrent(currentStatus(resource), generationOf(resource));
     }
 
+    /** Returns the latest transition of a current status that has no {@code Ready} condition to tell when a problem began. */
+    public Optional<Instant> lastTransitionWithoutReady(HasMetadata resource) {
+        List<Condition> stored = storedConditions(resource);
+        return stored.stream().anyMatch(each -> ResourceConditions.READY_TYPE.equals(each.getType()))
+                        || !StatusContract.isCurrent(currentStatus(resource), generationOf(resource))
+                ? Optional.empty()
+                : stored.stream()
+                        .flatMap(each -> ReportedReadiness.parseTime(each.getLastTransitionTime()).stream())
+                        .max(Comparator.naturalOrder());
+    }
+
     /** Returns when the resource stopped being ready, if its status says so for the current generation. */
     public Optional<Instant> notReadySince(HasMetadata resource) {
         return storedConditions(resource).stream()
@@ -131,8 +143,7 @@ public final class StatusWriter<P extends HasMetadata> {
                         && "False".equals(each.getStatus())
                         && Objects.equals(each.getObservedGeneration(), generationOf(resource)))
                 .findFirst()
-                .map(Condition::getLastTransitionTime)
-                .map(Instant::parse);
+                .flatMap(each -> ReportedReadiness.parseTime(each.getLastTransitionTime()));
     }
 
     /** Like {@link #isReady(HasMetadata)}, but allows for the generation that a deletion adds. */
@@ -227,7 +238,7 @@ public final class StatusWriter<P extends HasMetadata> {
                 return applyWithOtherOperators(
                         resource,
                         stored,
-                        new StatusContent(values, kept, exhaustive, all, content.conditional(), content.tolerance()),
+                        new StatusContent(values, kept, exhaustive, all, content.warnings(), content.conditional(), content.tolerance()),
                         now);
             } catch (KubernetesClientException | IllegalArgumentException e) {
                 if (e instanceof KubernetesClientException rejection && rejection.getCode() == 404) {
@@ -400,7 +411,7 @@ public final class StatusWriter<P extends HasMetadata> {
         Set<String> managedTypes = new HashSet<>();
         if (policy.writesStandardConditions()) {
             List<Condition> conditions =
-                    ResourceConditions.compute(content.problems(), content.conditions(), stored, generation, now);
+                    ResourceConditions.compute(content, stored, generation, now);
             desired.put(UndeclaredFields.OBSERVED_GENERATION_FIELD, generation);
             desired.set(UndeclaredFields.CONDITIONS_FIELD, api.valueTree(readableConditions.filter(conditions)));
             managedTypes.addAll(MANAGED_CONDITION_TYPES);

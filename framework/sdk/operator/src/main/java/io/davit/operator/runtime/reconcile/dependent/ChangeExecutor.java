@@ -77,14 +77,20 @@ public record ChangeExecutor(Applier applier, Ownership ownership, DependentCach
                         desired.isPreviousResult() ? desired.object() : apply(step, applier.plan(desired), writes));
             }
             case Change.ReplacePod replacement -> Optional.of(replace(step, replacement, writes));
-            case Change.KindMissing(Kind<?> kind)
-            when step.desiredAnnotation().awaited() ->
-                throw new Waiting(
-                        "MissingKind",
-                        "the cluster does not serve %s of %s; install its CRD"
-                                .formatted(kind.plural(), kind.apiVersion()));
-            case Change.KindMissing ignored -> Optional.empty();
+            case Change.KindMissing(Kind<?> kind) -> {
+                writes.accept(skip(step, kind));
+                yield Optional.empty();
+            }
         };
+    }
+
+    private static Report skip(Step step, Kind<?> missing) {
+        String reason = "MissingKind";
+        String message = "the cluster does not serve %s of %s; install its CRD".formatted(missing.plural(), missing.apiVersion());
+        if (step.desiredAnnotation().awaited()) {
+            throw new Waiting(reason, message);
+        }
+        return Report.warning(new Problem(step.name(), Problem.Severity.WAITING, reason, message));
     }
 
     private HasMetadata replace(Step step, Change.ReplacePod change, Consumer<Report> writes) {

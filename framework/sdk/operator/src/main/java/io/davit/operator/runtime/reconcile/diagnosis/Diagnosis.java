@@ -20,29 +20,43 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Completes the problems of a resource that is not ready, for someone who must repair it. */
 public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusWriter<HasMetadata> statusWriter) {
 
-    /** @param complete false while a first look at pods, whose result the stored status may have, has not ended */
-    public record Explained(Report report, boolean complete) {}
+    /**
+     * @param podCauses the cause for each method that has a faulty pod
+     * @param complete false while a first look at pods, whose result the stored status may have, has not ended
+     */
+    public record Explained(Report report, Map<String, Problem> podCauses, boolean complete) {
+
+        public static Explained asItIs(Report report) {
+            return new Explained(report, Map.of(), true);
+        }
+    }
 
     /** Returns the report with the causes first, followed by their remedy, and then by their consequences. */
     public Explained explain(Report report, StepScope scope, HasMetadata stored, Membership membership) {
         if (!report.hasProblems()) {
             forget(Key.of(stored));
-            return new Explained(report, true);
+            return Explained.asItIs(report);
         }
         Supplier<Instant> notReadySince =
                 () -> statusWriter.notReadySince(stored).orElse(scope.now());
-        PodCauses.Result found = podCauses.find(scope, notReadySince);
+        PodCauses.Result found = podCauses.find(scope, () -> findStartOfProblems(stored).orElse(scope.now()));
         List<Problem> problems = new ArrayList<>(report.problems());
         List<Problem> causes = new ArrayList<>();
         List<PodFault> faults = new ArrayList<>();
+        Map<String, Problem> causesByMethod = new HashMap<>();
         for (PodCauses.Cause cause : found.causes()) {
+            if (cause.finding() instanceof Finding.Faulty faulty) {
+                causesByMethod.putIfAbsent(cause.step().name(), toProblem(cause, faulty));
+            }
             if (cause.finding() instanceof Finding.Faulty faulty
                     && faults.stream()
                             .noneMatch(
@@ -60,11 +74,25 @@ public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusWriter<Has
         return new Explained(
                 report.withProblems(RepeatedFailures.merge(ProblemOrder.sort(causes, problems)))
                         .and(found.requeue()),
+                causesByMethod,
                 found.causes().stream().noneMatch(cause -> cause.finding() instanceof Finding.Unknown));
     }
 
     public void forget(Key resource) {
         podCauses.forget(resource);
+    }
+
+    /** A status that reports the problems may have a pod's cause, which a restart of the operator must not remove. */
+    private Optional<Instant> findStartOfProblems(HasMetadata stored) {
+        return statusWriter
+                .notReadySince(stored)
+                .or(() -> plan.steps().stream().anyMatch(Step::takesProblems)
+                        ? statusWriter.lastTransitionWithoutReady(stored)
+                        : Optional.empty());
+    }
+
+    private static Problem toProblem(PodCauses.Cause cause, Finding.Faulty faulty) {
+        return new Problem(cause.step().name(), Severity.WAITING, faulty.fault().reason(), faulty.message()).asFault();
     }
 
     /** A workload that has failed for good keeps its reason, and gets the pod's message in front of its own. */
@@ -74,7 +102,7 @@ public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusWriter<Has
                 .filter(each -> each.severity() == Severity.STALLED)
                 .orElse(null);
         if (failure == null || !problems.remove(failure)) {
-            return new Problem(method, Severity.WAITING, faulty.fault().reason(), faulty.message());
+            return toProblem(cause, faulty);
         }
         return failure.withMessage(faulty.message() + "; "
                 + (faulty.subject().equals(Kind.describe(cause.object()))
@@ -116,6 +144,7 @@ public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusWriter<Has
                                 ? Problem.PROGRESSING
                                 : faults.getFirst().reason(),
                         remedy))
+                .map(remedy -> faults.isEmpty() ? remedy : remedy.asFault())
                 .toList();
     }
 

@@ -180,7 +180,7 @@ public record Placements(
         return switch (connection.availabilityFor(Key.of(resource))) {
             case Availability.Available(TargetSession session) -> session;
             case Availability.Connecting ignored ->
-                throw new Waiting("TargetUnavailable", "the operator is connecting to the target " + target)
+                throw new Waiting(Problem.PROGRESSING, "the operator is connecting to the target " + target)
                         .retryAfter(Duration.ofSeconds(1));
             case Availability.Unavailable(String reason) ->
                 throw new Waiting("TargetUnavailable", "the target %s is unavailable: %s".formatted(target, reason));

@@ -5,6 +5,7 @@ import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.status.Problem;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Tells in which target something has happened, because the names of objects do not. */
@@ -23,11 +24,9 @@ final class TargetReports {
                                 action.fields())
                         : action)
                 .toList();
-        List<Problem> problems = report.problems().stream()
-                .map(problem -> targetOf.apply(problem.method()) instanceof String target
-                        ? problem.withMessage("in target " + target + ": " + problem.message())
-                        : problem)
-                .toList();
-        return new Report(actions, problems, report.requeue(), report.callRetryCount(), report.conflict());
+        UnaryOperator<Problem> named = problem -> targetOf.apply(problem.method()) instanceof String target
+                ? problem.withMessage("in target " + target + ": " + problem.message())
+                : problem;
+        return new Report(actions, report.problems().stream().map(named).toList(), report.warnings().stream().map(named).toList(), report.requeue(), report.callRetryCount(), report.conflict());
     }
 }

@@ -123,6 +123,7 @@ public final class Reuse {
         if (!(outcome.result() instanceof StepResult.Objects live)
                 || !live.permit().allows(Permit.DELETE)
                 || outcome.report().hasProblems()
+                || !outcome.report().warnings().isEmpty()
                 || !outcome.report().requeue().equals(Requeue.NEVER)) {
             return outcome;
         }

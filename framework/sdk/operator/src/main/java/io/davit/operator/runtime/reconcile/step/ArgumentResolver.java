@@ -136,6 +136,7 @@ public final class ArgumentResolver {
             case Input.Time ignored -> Resolved.known(now);
             case Input.EventRecorderInput ignored -> Resolved.known(events);
             case Input.HomeClusterInput ignored -> Resolved.known(home);
+            case Input.ProblemsInput ignored -> Resolved.known(Outcomes.problems(scope.finalReport()));
             case Input.Progress placeholder -> Resolved.known(placeholder);
             case Input.ExternalIdentityInput placeholder -> Resolved.known(placeholder);
             case Input.MemberInput placeholder -> Resolved.known(placeholder);
@@ -183,7 +184,8 @@ public final class ArgumentResolver {
                 case Resolved repair
                 when repair.cause() instanceof Problem cause -> Resolved.guessed(Outcomes.without(cause));
                 case Resolved resolved -> Resolved.of(Outcomes.success(resolved.value()), resolved.permit());
-                case Blocked blocked -> Resolved.guessed(Outcomes.without(blocked.cause()));
+                case Blocked blocked ->
+ Resolved.guessed(Outcomes.without(scope.withPodCause(input.stepName(), blocked.cause())));
             };
         } catch (Exception e) {
             // An object is unreadable, or its @Ready method has thrown.

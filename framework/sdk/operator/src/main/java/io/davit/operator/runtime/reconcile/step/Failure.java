@@ -82,7 +82,7 @@ public record Failure(
     }
 
     public Report report() {
-        return new Report(List.of(), List.of(problem), retry, 0, conflict);
+        return new Report(List.of(), List.of(problem), List.of(), retry, 0, conflict);
     }
 
     public StepOutcome outcome() {

@@ -26,6 +26,8 @@ public final class StepScope {
     private final Set<String> confirmedMethods = new HashSet<>();
     private @Nullable HasMetadata resourceCopy;
     private @Nullable Problem specProblem;
+    private Report finalReport = Report.EMPTY;
+    private Map<String, Problem> podCauses = Map.of();
 
     /** @param resource with its defaults applied */
     public StepScope(HasMetadata resource, Instant now, PreviousResults previousResults) {
@@ -65,6 +67,21 @@ public final class StepScope {
     @Nullable
     Problem specProblem() {
         return specProblem;
+    }
+
+    /** Records what is known only after all other methods have run, for those that report it. */
+    public void setDiagnosis(Report report, Map<String, Problem> podCausesByMethod) {
+        finalReport = report;
+        podCauses = podCausesByMethod;
+    }
+
+    Report finalReport() {
+        return finalReport;
+    }
+
+    /** Returns the fault of one of a method's pods in place of a wait, which does not tell what is wrong. */
+    Problem withPodCause(String method, Problem problem) {
+        return problem.severity() == Problem.Severity.WAITING ? podCauses.getOrDefault(method, problem) : problem;
     }
 
     public Instant now() {
