@@ -75,6 +75,7 @@ final class PlanReader {
         new StepValidator(operatorClass, resource, steps, errors).validate();
         String name = operatorName(resource);
         throwIfInvalid();
+        new IneffectiveDeclarations(operatorClass, resource, steps, errors).validate();
         List<Step> ordered = StepSorter.sort(operatorClass, steps, errors);
         throwIfInvalid();
         return new OperatorPlan(
@@ -354,13 +355,14 @@ final class PlanReader {
 
     private void validateResultParameter(Method method, Parameter parameter, Shape expectedShape, Shape shape) {
         boolean list = shape.cardinality() == Shape.Cardinality.LIST;
+        String declaration = parameter.getType() == Outcome.class ? "Outcome<" + shape + ">" : shape.toString();
         if (list != (expectedShape.cardinality() == Shape.Cardinality.LIST)) {
             errors.add("%s: '%s' returns %s; declare it as %s"
-                    .formatted(qualifiedName(method), parameter.getName(), list ? "a list" : "one object", shape));
+                    .formatted(qualifiedName(method), parameter.getName(), list ? "a list" : "one object", declaration));
         } else if (shape.cardinality() == Shape.Cardinality.OPTIONAL
                 && expectedShape.cardinality() == Shape.Cardinality.ONE) {
             errors.add("%s: '%s' may be absent; declare it as %s"
-                    .formatted(qualifiedName(method), parameter.getName(), shape));
+                    .formatted(qualifiedName(method), parameter.getName(), declaration));
         } else if (roleOf(method) == Role.CLEANUP && expectedShape.cardinality() == Shape.Cardinality.ONE) {
             errors.add("%s: '%s' may be missing during cleanup; declare it as %s"
                     .formatted(

@@ -3,6 +3,7 @@ package io.davit.operator.plan;
 import io.davit.operator.Admission;
 import io.davit.operator.Webhook;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -54,10 +55,26 @@ final class WebhookReader {
                     .forEach(step -> errors.add(
                             qualifiedName(step.method()) + " is not called for DELETE; add CREATE to the operations"));
         }
+        if (errors.isEmpty()) {
+            validateEffects(settings, steps);
+        }
         if (!errors.isEmpty()) {
             throw new InvalidOperatorException(errors);
         }
         return new WebhookPlan(webhookClass, settings, steps);
+    }
+
+    private void validateEffects(Webhook settings, List<Step> steps) {
+        steps.stream()
+                .filter(step -> step.role() == Role.CHECK)
+                .forEach(check -> IneffectiveDeclarations.validateCheck(webhookClass, check, errors));
+        if (!settings.namespaceSelector().isEmpty()
+                && steps.stream()
+                        .map(step -> step.method().getParameterTypes()[0])
+                        .noneMatch(kind -> OperatorPlan.isNamespaced(kind) || kind == Namespace.class)) {
+            errors.add(webhookClass.getSimpleName()
+                    + ": namespaceSelector has no effect on cluster-scoped kinds; use objectSelector");
+        }
     }
 
     private Step readStep(Method method) {
