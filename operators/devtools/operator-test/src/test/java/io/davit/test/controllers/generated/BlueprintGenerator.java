@@ -20,6 +20,8 @@ final class BlueprintGenerator {
     /** So many consecutive seeds have every form among them. */
     static final int CYCLE = 8;
 
+    private static final String NOT_REQUIRED = "required = false";
+
     private final int turn;
 
     /** The operators of the first cycle are small, because every change runs them. */
@@ -99,13 +101,46 @@ final class BlueprintGenerator {
                 methods.stream().anyMatch(it -> it.form().role == Role.TASK || it.form() == Form.CONDITION);
         String attribute = dice.<String>choice()
                 .add(8, () -> "")
-                .add(1, () -> "orderedTeardown = true")
+                .add(1, () -> deletesObjects() ? "orderedTeardown = true" : "")
                 .add(needsConditions ? 0 : 2, () -> "standardConditions = false")
                 .roll();
         if (turn % 2 == 0) {
             attribute = "selector = \"" + Scenario.SELECTOR + '"' + (attribute.isEmpty() ? "" : ", " + attribute);
         }
+        if (turn % 4 == 1) {
+            addLiveCycle();
+        }
+        if (turn % 2 == 1) {
+            addProblemReport();
+        }
+        methods.replaceAll(method -> isAlwaysAwaited(method) ? method.without(NOT_REQUIRED) : method);
         return new Blueprint(attribute, List.copyOf(methods), replicas);
+    }
+
+    private boolean deletesObjects() {
+        return methods.stream().anyMatch(it -> it.form().role == Role.DESIRED && !it.attributes().contains("keep = true"));
+    }
+
+    private boolean isAlwaysAwaited(Method source) {
+        List<Parameter> uses = methods.stream()
+                .flatMap(method -> method.parameters().stream())
+                .filter(parameter -> parameter.name().equals(source.name()))
+                .toList();
+        return !uses.isEmpty() && uses.stream().noneMatch(it -> it.declaration().contains("<"));
+    }
+
+    /** Adds a method that takes the live objects of the next one, which takes its result. */
+    private void addLiveCycle() {
+        Method index = append(Form.CONFIG_MAP);
+        Parameter live = new Parameter("@Live List<Secret>", append(Form.SECRETS, index).name());
+        methods.set(methods.indexOf(index), index.withParameters(List.of(live)));
+    }
+
+    private void addProblemReport() {
+        List<Parameter> problems = List.of(new Parameter("Problems", "problems"));
+        if (methods.stream().noneMatch(it -> it.form() == Form.STATUS)) {
+            methods.add(new Method(nextName(Form.STATUS), Form.STATUS, List.of(), "", problems));
+        }
     }
 
     private boolean hasTurn(Form form) {
@@ -250,7 +285,8 @@ final class BlueprintGenerator {
             case DEPLOYMENT -> sometimes(25, "awaited = false");
             case CLAIMS, OPTIONAL_SECRET -> sometimes(hasTurn(form) ? 70 : 15, "keep = true");
             case STATEFUL_SET -> sometimes(20, "recreate = true");
-            case REFERENCE, OPTIONAL_REFERENCE -> dice.percent(15) ? List.of() : List.of("required = false");
+            case REFERENCE, OPTIONAL_REFERENCE -> dice.percent(15) ? List.of() : List.of(NOT_REQUIRED);
+            case REFERENCES -> turn % 2 == 1 ? List.of() : List.of(NOT_REQUIRED);
             case ACCOUNT -> sometimes(50, "verifies = true");
             case DECISION, ACTION, QUERY -> List.of("keep = true");
             case TASK, MEMBER_TASK ->

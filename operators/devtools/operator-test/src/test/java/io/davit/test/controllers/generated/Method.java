@@ -34,6 +34,10 @@ record Method(String name, Form form, List<String> attributes, String target, Li
         return new Method(name, form, attributes, target, others);
     }
 
+    Method without(String attribute) {
+        return new Method(name, form, attributes.stream().filter(it -> !it.equals(attribute)).toList(), target, parameters);
+    }
+
     /** Returns a copy whose objects are in the target that another method selects. */
     Method in(String targetMethod) {
         List<String> all = new ArrayList<>(attributes);
