@@ -39,7 +39,9 @@ public record Problems(List<Problem> all) {
     /** Returns the problems that have one of these severities. */
     public Problems only(Severity... severities) {
         List<Severity> wanted = List.of(severities);
-        return new Problems(all.stream().filter(problem -> wanted.contains(problem.severity())).toList());
+        return new Problems(all.stream()
+                .filter(problem -> wanted.contains(problem.severity()))
+                .toList());
     }
 
     public boolean isEmpty() {

@@ -29,7 +29,8 @@ record IneffectiveDeclarations(Class<?> operatorClass, Class<?> resourceType, Li
             }
             validateAnyNamespace(step);
             for (int i = 0; i < step.inputs().size(); i++) {
-                validateParameter(step, step.method().getParameters()[i], step.inputs().get(i));
+                validateParameter(
+                        step, step.method().getParameters()[i], step.inputs().get(i));
             }
         }
     }
@@ -45,11 +46,14 @@ record IneffectiveDeclarations(Class<?> operatorClass, Class<?> resourceType, Li
 
     private void validateOperator(Operator settings) {
         if (settings.releaseUnselected() && settings.selector().isEmpty()) {
-            errors.add(operatorClass.getSimpleName() + ": releaseUnselected has no effect without a selector; remove it");
+            errors.add(
+                    operatorClass.getSimpleName() + ": releaseUnselected has no effect without a selector; remove it");
         }
         if (settings.orderedTeardown()
                 && settings.retired().length == 0
-                && steps.stream().noneMatch(step -> step.role() == Role.DESIRED && !step.desiredAnnotation().keep())) {
+                && steps.stream()
+                        .noneMatch(step -> step.role() == Role.DESIRED
+                                && !step.desiredAnnotation().keep())) {
             errors.add(operatorClass.getSimpleName()
                     + ": orderedTeardown has no effect, because no object is deleted with the resource; remove it");
         }
@@ -62,14 +66,15 @@ record IneffectiveDeclarations(Class<?> operatorClass, Class<?> resourceType, Li
         List<Input> uses = steps.stream()
                 .filter(other -> other.role() != Role.READY)
                 .flatMap(other -> other.inputs().stream())
-                .filter(input -> resultsOf(input).anyMatch(result -> result.stepName().equals(step.name())))
+                .filter(input ->
+                        resultsOf(input).anyMatch(result -> result.stepName().equals(step.name())))
                 .toList();
         if (step.method().getReturnType() == Selection.class) {
             addError(step, ": required = false has no effect on a Selection, which may always be empty; remove it");
         } else if (!uses.isEmpty()
                 && uses.stream()
-                        .allMatch(input ->
-                                input instanceof Input.Result result && result.cardinality() == Shape.Cardinality.ONE)) {
+                        .allMatch(input -> input instanceof Input.Result result
+                                && result.cardinality() == Shape.Cardinality.ONE)) {
             addError(
                     step,
                     ": required = false has no effect, because every method that takes the object waits for it; take it as "
@@ -81,7 +86,9 @@ record IneffectiveDeclarations(Class<?> operatorClass, Class<?> resourceType, Li
         Desired desired = step.desiredAnnotation();
         if (desired.partial() && desired.keep()) {
             addError(step, " is partial, so it never deletes objects; remove keep");
-        } else if (!desired.partial() && desired.recreate() && step.kinds().equals(List.of(PersistentVolumeClaim.class))) {
+        } else if (!desired.partial()
+                && desired.recreate()
+                && step.kinds().equals(List.of(PersistentVolumeClaim.class))) {
             addError(step, ": recreate has no effect, because a PersistentVolumeClaim is never recreated; remove it");
         }
     }
@@ -124,7 +131,8 @@ record IneffectiveDeclarations(Class<?> operatorClass, Class<?> resourceType, Li
     }
 
     private void validateReported(Step step) {
-        if (!CustomResource.class.isAssignableFrom(resourceType) && StatusClass.of(resourceType).isConditionOf(step)) {
+        if (!CustomResource.class.isAssignableFrom(resourceType)
+                && StatusClass.of(resourceType).isConditionOf(step)) {
             addError(
                     step,
                     " returns a condition, but the status of a %s is never written; record an Event instead"
@@ -150,7 +158,8 @@ record IneffectiveDeclarations(Class<?> operatorClass, Class<?> resourceType, Li
                 && step.role() != Role.READY
                 && resultsOf(input)
                         .anyMatch(result -> steps.stream()
-                                .anyMatch(source -> source.name().equals(result.stepName()) && source.role().hasObjects()));
+                                .anyMatch(source -> source.name().equals(result.stepName())
+                                        && source.role().hasObjects()));
     }
 
     private static Stream<Input.Result> resultsOf(Input input) {

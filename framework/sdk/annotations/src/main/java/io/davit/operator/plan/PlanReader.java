@@ -358,7 +358,8 @@ final class PlanReader {
         String declaration = parameter.getType() == Outcome.class ? "Outcome<" + shape + ">" : shape.toString();
         if (list != (expectedShape.cardinality() == Shape.Cardinality.LIST)) {
             errors.add("%s: '%s' returns %s; declare it as %s"
-                    .formatted(qualifiedName(method), parameter.getName(), list ? "a list" : "one object", declaration));
+                    .formatted(
+                            qualifiedName(method), parameter.getName(), list ? "a list" : "one object", declaration));
         } else if (shape.cardinality() == Shape.Cardinality.OPTIONAL
                 && expectedShape.cardinality() == Shape.Cardinality.ONE) {
             errors.add("%s: '%s' may be absent; declare it as %s"

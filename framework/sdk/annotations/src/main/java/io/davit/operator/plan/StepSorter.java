@@ -25,8 +25,9 @@ final class StepSorter {
                     .filter(step -> step.inputStepNames().noneMatch(unsortedByName::containsKey))
                     .findFirst();
             if (next.isEmpty()) {
-                errors.add(type.getSimpleName() + "." + describeCycle(unsortedByName)
-                        + " form a dependency cycle; to take a method's objects before it runs, annotate the parameter with @Live");
+                errors.add(
+                        type.getSimpleName() + "." + describeCycle(unsortedByName)
+                                + " form a dependency cycle; to take a method's objects before it runs, annotate the parameter with @Live");
                 return List.of();
             }
             ordered.add(next.get());

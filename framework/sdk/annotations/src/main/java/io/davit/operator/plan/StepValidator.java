@@ -110,8 +110,8 @@ final class StepValidator {
         Stream<String> inTargets = step.liveStepNames()
                 .filter(name -> steps.stream().anyMatch(each -> each.name().equals(name) && each.isInTarget()));
         Stream.concat(awaited, inTargets)
-                .forEach(name -> errors.add(
-                        "%s could not report the Problems while it waits for '%s'; take that as an Outcome"
+                .forEach(name ->
+                        errors.add("%s could not report the Problems while it waits for '%s'; take that as an Outcome"
                                 .formatted(qualifiedName(step), name)));
         if (!statusClass.isConditionOf(step)
                 && steps.stream().anyMatch(each -> each.role() == Role.TASK && !each.isVoid())) {

@@ -91,7 +91,9 @@ class IneffectiveDeclarationsTest {
         @Ready
         boolean hasPassword(Thing thing, Secret login);
 
-        @Desired(anyNamespace = true, kinds = {Node.class, Secret.class})
+        @Desired(
+                anyNamespace = true,
+                kinds = {Node.class, Secret.class})
         List<HasMetadata> copies(Thing thing, Secret login);
 
         @Derived
@@ -138,7 +140,8 @@ class IneffectiveDeclarationsTest {
                         "Ignored.site selects a target for no objects",
                         "Ignored.close: @Ready has no effect on 'pods'");
         assertThatThrownBy(() -> OperatorPlan.of(BuiltIn.class))
-                .hasMessageContainingAll("BuiltIn: orderedTeardown has no effect", "BuiltIn.shared returns a condition");
+                .hasMessageContainingAll(
+                        "BuiltIn: orderedTeardown has no effect", "BuiltIn.shared returns a condition");
         assertThatThrownBy(() -> WebhookPlan.of(Nodes.class))
                 .hasMessageContainingAll("Nodes: namespaceSelector has no effect", "Nodes.valid returns a value");
     }

@@ -3,7 +3,6 @@ package io.davit.operator.runtime.reconcile;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
-
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ValueCopy;
 import io.davit.operator.runtime.reconcile.dependent.DesiredObjects;

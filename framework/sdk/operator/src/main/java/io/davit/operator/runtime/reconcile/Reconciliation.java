@@ -270,7 +270,8 @@ record Reconciliation(
                     .run(
                             scope,
                             step -> Optional.of(
-                                    !standard && reportsOutcome(step) && !step.takesProblems() ? runReported(step, scope)
+                                    !standard && reportsOutcome(step) && !step.takesProblems()
+                                            ? runReported(step, scope)
                                             : StepOutcome.of(new StepResult.Unavailable(cause)))));
             return explainAndWriteStatus(scope);
         }
@@ -355,7 +356,7 @@ record Reconciliation(
             ReportedStatus early = ReportedStatus.of(plan, scope, statusWriter);
             boolean presumedReady = presumeReady(scope);
             if (!presumedReady || early.complete()) {
- add(tasks.validateStatus(early.status()));
+                add(tasks.validateStatus(early.status()));
             }
             attempt("tasks", () -> taskCopies.save(resource, tasks));
             attempt("rollout", () -> rollout.finish(presumedReady ? Optional.empty() : Optional.of(report.problems())));
@@ -387,7 +388,14 @@ record Reconciliation(
                     : occasion.mayDelayMessage() ? StatusTolerance.MESSAGE : StatusTolerance.NONE;
             StatusWrite<HasMetadata> write = statusWriter.write(
                     resource.get(),
-                    new StatusContent(status, conditions, reported.exhaustive(), report.problems(), report.warnings(), false, tolerance),
+                    new StatusContent(
+                            status,
+                            conditions,
+                            reported.exhaustive(),
+                            report.problems(),
+                            report.warnings(),
+                            false,
+                            tolerance),
                     now);
             add(Report.retrying(write.rejections()));
             add(tasks.onStatusWritten(write));

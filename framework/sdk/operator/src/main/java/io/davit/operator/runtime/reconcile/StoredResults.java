@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.reconcile;
 
-import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
@@ -26,6 +25,4 @@ record StoredResults(CurrentResource resource, HasMetadata defaulted, MethodStat
             default -> objects.previousResult(resource.get(), step);
         };
     }
-
-    
 }

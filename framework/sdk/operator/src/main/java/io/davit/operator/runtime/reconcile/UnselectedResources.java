@@ -119,8 +119,8 @@ record UnselectedResources(
                                 tasks.conditions(),
                                 false,
                                 problems,
- List.of(),
- true,
+                                List.of(),
+                                true,
                                 StatusTolerance.NONE),
                         now)
                 .updated()

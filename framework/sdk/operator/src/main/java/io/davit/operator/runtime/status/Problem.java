@@ -47,7 +47,13 @@ public record Problem(
             String reason,
             String message,
             @Nullable FailedObject failedObject) {
-        this(method, severity, reason, message, failedObject, severity != Severity.WAITING || FAULT_REASONS.contains(reason));
+        this(
+                method,
+                severity,
+                reason,
+                message,
+                failedObject,
+                severity != Severity.WAITING || FAULT_REASONS.contains(reason));
     }
 
     public Problem(@Nullable String method, Severity severity, String reason, String message) {

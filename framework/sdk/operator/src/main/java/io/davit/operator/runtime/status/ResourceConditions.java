@@ -134,7 +134,9 @@ final class ResourceConditions {
                             newCondition(STALLED_TYPE, true, problem.reason(), formatMessage(List.of(problem))))
                     .orElseGet(() -> newCondition(RECONCILING_TYPE, true, first.reason(), message)));
         }
-        content.conditions().stream().map(each -> new ConditionBuilder(each).build()).forEach(conditions::add);
+        content.conditions().stream()
+                .map(each -> new ConditionBuilder(each).build())
+                .forEach(conditions::add);
         conditions.forEach(each -> {
             each.setObservedGeneration(generation);
             each.setLastTransitionTime(lastTransitionTime(each, before, now));

@@ -238,7 +238,14 @@ public final class StatusWriter<P extends HasMetadata> {
                 return applyWithOtherOperators(
                         resource,
                         stored,
-                        new StatusContent(values, kept, exhaustive, all, content.warnings(), content.conditional(), content.tolerance()),
+                        new StatusContent(
+                                values,
+                                kept,
+                                exhaustive,
+                                all,
+                                content.warnings(),
+                                content.conditional(),
+                                content.tolerance()),
                         now);
             } catch (KubernetesClientException | IllegalArgumentException e) {
                 if (e instanceof KubernetesClientException rejection && rejection.getCode() == 404) {
@@ -410,8 +417,7 @@ public final class StatusWriter<P extends HasMetadata> {
         long generation = generationOf(resource);
         Set<String> managedTypes = new HashSet<>();
         if (policy.writesStandardConditions()) {
-            List<Condition> conditions =
-                    ResourceConditions.compute(content, stored, generation, now);
+            List<Condition> conditions = ResourceConditions.compute(content, stored, generation, now);
             desired.put(UndeclaredFields.OBSERVED_GENERATION_FIELD, generation);
             desired.set(UndeclaredFields.CONDITIONS_FIELD, api.valueTree(readableConditions.filter(conditions)));
             managedTypes.addAll(MANAGED_CONDITION_TYPES);

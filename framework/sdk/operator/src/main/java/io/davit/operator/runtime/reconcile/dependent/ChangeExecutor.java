@@ -86,7 +86,8 @@ public record ChangeExecutor(Applier applier, Ownership ownership, DependentCach
 
     private static Report skip(Step step, Kind<?> missing) {
         String reason = "MissingKind";
-        String message = "the cluster does not serve %s of %s; install its CRD".formatted(missing.plural(), missing.apiVersion());
+        String message = "the cluster does not serve %s of %s; install its CRD"
+                .formatted(missing.plural(), missing.apiVersion());
         if (step.desiredAnnotation().awaited()) {
             throw new Waiting(reason, message);
         }

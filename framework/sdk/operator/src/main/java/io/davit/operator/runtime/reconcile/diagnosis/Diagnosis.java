@@ -48,7 +48,8 @@ public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusWriter<Has
         }
         Supplier<Instant> notReadySince =
                 () -> statusWriter.notReadySince(stored).orElse(scope.now());
-        PodCauses.Result found = podCauses.find(scope, () -> findStartOfProblems(stored).orElse(scope.now()));
+        PodCauses.Result found =
+                podCauses.find(scope, () -> findStartOfProblems(stored).orElse(scope.now()));
         List<Problem> problems = new ArrayList<>(report.problems());
         List<Problem> causes = new ArrayList<>();
         List<PodFault> faults = new ArrayList<>();

@@ -27,6 +27,12 @@ final class TargetReports {
         UnaryOperator<Problem> named = problem -> targetOf.apply(problem.method()) instanceof String target
                 ? problem.withMessage("in target " + target + ": " + problem.message())
                 : problem;
-        return new Report(actions, report.problems().stream().map(named).toList(), report.warnings().stream().map(named).toList(), report.requeue(), report.callRetryCount(), report.conflict());
+        return new Report(
+                actions,
+                report.problems().stream().map(named).toList(),
+                report.warnings().stream().map(named).toList(),
+                report.requeue(),
+                report.callRetryCount(),
+                report.conflict());
     }
 }

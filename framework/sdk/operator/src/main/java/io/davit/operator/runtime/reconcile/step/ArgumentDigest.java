@@ -69,13 +69,15 @@ public final class ArgumentDigest {
                 .forEach(source -> {
                     digest.addResults(sourcesOf(plan, source), scope);
                     scope.previousResultOf(source)
-                            .forEach(each -> digest.parts.add(api.tree((HasMetadata) each).get("status")));
+                            .forEach(each -> digest.parts.add(
+                                    api.tree((HasMetadata) each).get("status")));
                 });
         return Digest.compute(digest.parts);
     }
 
     private static List<Step> sourcesOf(OperatorPlan plan, Step step) {
-        return MethodWalk.ofInputs(plan, step, each -> each.role() == Role.DERIVED).steps();
+        return MethodWalk.ofInputs(plan, step, each -> each.role() == Role.DERIVED)
+                .steps();
     }
 
     private void addResults(List<Step> sources, StepScope scope) {

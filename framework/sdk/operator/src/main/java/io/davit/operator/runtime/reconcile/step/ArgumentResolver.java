@@ -185,7 +185,7 @@ public final class ArgumentResolver {
                 when repair.cause() instanceof Problem cause -> Resolved.guessed(Outcomes.without(cause));
                 case Resolved resolved -> Resolved.of(Outcomes.success(resolved.value()), resolved.permit());
                 case Blocked blocked ->
- Resolved.guessed(Outcomes.without(scope.withPodCause(input.stepName(), blocked.cause())));
+                    Resolved.guessed(Outcomes.without(scope.withPodCause(input.stepName(), blocked.cause())));
             };
         } catch (Exception e) {
             // An object is unreadable, or its @Ready method has thrown.
@@ -296,7 +296,7 @@ public final class ArgumentResolver {
             throws Exception {
         UnreadableObjects.requireReadable(all);
         List<?> items = input.requiresReady() ? ReplacedPods.removeFrom(all) : all;
-        if (input.requiresReady() && step.role() != Role.CLEANUP) {
+        if (input.requiresReady()) {
             for (Object each : items) {
                 Optional<Problem> unready =
                         readiness.findArgumentProblem(scope, plan.step(input.stepName()), (HasMetadata) each, step);

@@ -7,6 +7,4 @@ import java.util.List;
 @FunctionalInterface
 public interface PreviousResults {
     List<?> of(Step step);
-
-    
 }

@@ -63,7 +63,8 @@ public record Report(
             retries += each.callRetryCount;
             conflict = conflict == null ? each.conflict : conflict;
         }
-        return new Report(List.copyOf(actions), List.copyOf(problems), List.copyOf(warnings), requeue, retries, conflict);
+        return new Report(
+                List.copyOf(actions), List.copyOf(problems), List.copyOf(warnings), requeue, retries, conflict);
     }
 
     public Report and(Report other) {

@@ -140,7 +140,7 @@ class ArgumentResolverTest {
         Service probe(Item item, Done reachable);
 
         @Cleanup
-        void close(Item item, @Ready Optional<Pod> server);
+        void close(Item item, Optional<Pod> server);
     }
 
     interface Reports {

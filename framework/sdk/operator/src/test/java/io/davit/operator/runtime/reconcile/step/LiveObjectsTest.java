@@ -32,12 +32,15 @@ class LiveObjectsTest {
         Optional<Secret> backup(Site site, @Live Optional<ConfigMap> page) {
             return page.map(LiveObjectsTest::textOf)
                     .filter(running -> !running.equals(site.getSpec().note()))
-                    .map(running -> new SecretBuilder().addToStringData("text", running).build());
+                    .map(running ->
+                            new SecretBuilder().addToStringData("text", running).build());
         }
 
         @Desired
         ConfigMap page(Site site, Optional<Secret> backup) {
-            return new ConfigMapBuilder().addToData("text", site.getSpec().note()).build();
+            return new ConfigMapBuilder()
+                    .addToData("text", site.getSpec().note())
+                    .build();
         }
     }
 
@@ -47,7 +50,9 @@ class LiveObjectsTest {
 
         @Desired
         ConfigMap page(Site site, Done index) {
-            return new ConfigMapBuilder().addToData("text", site.getSpec().note()).build();
+            return new ConfigMapBuilder()
+                    .addToData("text", site.getSpec().note())
+                    .build();
         }
 
         @Derived
@@ -99,7 +104,8 @@ class LiveObjectsTest {
         operator.postpone("a");
 
         assertThat(operator.step("a")).containsExactly("created Secret a-backup", "changed ConfigMap a");
-        assertThat(Resources.text(namespace.get(Secret.class, "a-backup"), "text")).isEqualTo("former");
+        assertThat(Resources.text(namespace.get(Secret.class, "a-backup"), "text"))
+                .isEqualTo("former");
     }
 
     @Test
@@ -112,7 +118,8 @@ class LiveObjectsTest {
 
         namespace.delete(Site.class, "a");
         namespace.delete(ConfigMap.class, "a");
-        operator.settle("a");
+        operator.reconcile("a");
+        operator.awaitCalls();
 
         assertThat(indexes.calls).last().isEqualTo("remove first");
     }

@@ -35,7 +35,9 @@ class OptionalReferencesTest {
 
         @Desired
         ConfigMap users(Site site, List<Secret> logins) {
-            return new ConfigMapBuilder().addToData("names", namesOf(logins).toString()).build();
+            return new ConfigMapBuilder()
+                    .addToData("names", namesOf(logins).toString())
+                    .build();
         }
 
         @Derived
@@ -82,7 +84,8 @@ class OptionalReferencesTest {
         namespace.createSite("a", 1);
         operator.settle("a");
         assertThat(namespace.get(ConfigMap.class, "a").getData()).containsEntry("names", "[john]");
-        assertThat(namespace.get(Secret.class, "john").getMetadata().getLabels()).containsEntry("outcome", "Missing");
+        assertThat(namespace.get(Secret.class, "john").getMetadata().getLabels())
+                .containsEntry("outcome", "Missing");
         assertThat(namespace.condition("a", "Ready")).startsWith("True");
 
         namespace.create(Secret.class, "jane", "");
@@ -94,7 +97,8 @@ class OptionalReferencesTest {
         assertThat(namespace.get(ConfigMap.class, "a").getData()).containsEntry("names", "[jane]");
 
         namespace.delete(Site.class, "a");
-        operator.settle("a");
+        operator.reconcile("a");
+        operator.awaitCalls();
         assertThat(logins.revoked).containsExactlyInAnyOrder("jane", "john");
     }
 }

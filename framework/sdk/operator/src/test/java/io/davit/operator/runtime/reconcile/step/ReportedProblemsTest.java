@@ -63,7 +63,9 @@ class ReportedProblemsTest {
             return condition(
                     "Healthy",
                     problems.isReady(),
-                    problems.all().stream().map(each -> each.severity() + " " + each.reason()).toList());
+                    problems.all().stream()
+                            .map(each -> each.severity() + " " + each.reason())
+                            .toList());
         }
 
         @Reported
@@ -110,7 +112,9 @@ class ReportedProblemsTest {
                 spec: {containers: [{name: main, image: app}]}
                 """);
         namespace.patchStatus(
-                Pod.class, "a-1", "containerStatuses: [{name: main, image: app, state: {waiting: {reason: ErrImagePull}}}]");
+                Pod.class,
+                "a-1",
+                "containerStatuses: [{name: main, image: app, state: {waiting: {reason: ErrImagePull}}}]");
         operator.advance(Duration.ofSeconds(11));
         operator.reconcile("a");
         operator.awaitPodLooks();
@@ -178,7 +182,13 @@ class ReportedProblemsTest {
         namespace.edit("a", "note: page");
         namespace.awaitEvent("Warning Exists");
 
-        assertThat(namespace.client().v1().events().inNamespace(namespace.name()).list().getItems())
+        assertThat(namespace
+                        .client()
+                        .v1()
+                        .events()
+                        .inNamespace(namespace.name())
+                        .list()
+                        .getItems())
                 .filteredOn(event -> event.getType().equals("Warning"))
                 .allMatch(event -> event.getReason().equals("Exists"));
     }
