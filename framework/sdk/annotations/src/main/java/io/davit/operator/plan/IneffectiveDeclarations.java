@@ -86,10 +86,6 @@ record IneffectiveDeclarations(Class<?> operatorClass, Class<?> resourceType, Li
         Desired desired = step.desiredAnnotation();
         if (desired.partial() && desired.keep()) {
             addError(step, " is partial, so it never deletes objects; remove keep");
-        } else if (!desired.partial()
-                && desired.recreate()
-                && step.kinds().equals(List.of(PersistentVolumeClaim.class))) {
-            addError(step, ": recreate has no effect, because a PersistentVolumeClaim is never recreated; remove it");
         }
     }
 

@@ -52,7 +52,7 @@ class IneffectiveDeclarationsTest {
         @Desired(partial = true, keep = true)
         Secret mark(@Live Thing thing, Secret login);
 
-        @Desired(recreate = true)
+        @Desired
         PersistentVolumeClaim data(@Ready Thing thing, @Ready Optional<PersistentVolumeClaim> data);
 
         @External
@@ -132,7 +132,7 @@ class IneffectiveDeclarationsTest {
                         "Ignored.hasAddress is never called",
                         "Ignored.mark is partial, so it never deletes objects",
                         "Ignored.mark: @Live has no effect on 'thing'",
-                        "Ignored.data: recreate has no effect",
+                        
                         "Ignored.data: @Ready has no effect on 'thing'",
                         "Ignored.data: @Ready has no effect on 'data'",
                         "Ignored.remote: @Ready has no effect on 'data'",

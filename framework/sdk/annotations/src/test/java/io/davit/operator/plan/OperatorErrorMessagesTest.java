@@ -210,7 +210,9 @@ class OperatorErrorMessagesTest {
                 Arguments.of(
                         OptionalUsedAsRequired.WebPages.class,
                         "WebPages.status: 'door' may be absent; declare it as Optional<Ingress>"),
-                Arguments.of(DependencyCycle.WebPages.class, "WebPages.a and .b form a dependency cycle; to take a method's objects before it runs, annotate the parameter with @Live"),
+                Arguments.of(
+                        DependencyCycle.WebPages.class,
+                        "WebPages.a and .b form a dependency cycle; to take a method's objects before it runs, annotate the parameter with @Live"),
                 Arguments.of(
                         Schemas.class,
                         "Schemas.database manages an external resource; add a @Cleanup method or set keep = true"),

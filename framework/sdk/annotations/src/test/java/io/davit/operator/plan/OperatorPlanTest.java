@@ -191,7 +191,10 @@ class OperatorPlanTest {
 
     @Test
     void reportsDependencyCycles() {
-        assertThat(validationErrors(Circle.class)).singleElement().asString().startsWith("Circle.b and .c form a dependency cycle");
+        assertThat(validationErrors(Circle.class))
+                .singleElement()
+                .asString()
+                .startsWith("Circle.b and .c form a dependency cycle");
     }
 
     static class Namespaces {
