@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.CommonMetadata;
 import io.davit.operator.Desired;
+import io.davit.operator.Live;
 import io.davit.operator.Operator;
 import io.davit.operator.Ref;
 import io.davit.operator.Related;
@@ -246,6 +247,34 @@ class TargetObjectsTest extends TargetFixture {
         TestServer.await(
                 "the drift is reverted",
                 () -> eu.object(Deployment.class, "a").require().getSpec().getReplicas() == 1);
+    }
+
+    @Operator
+    static class Mirrors extends Sites {
+
+        @Desired("mirror")
+        ConfigMap mirror(Site site, @Live Optional<ConfigMap> page) {
+            return pageOf(site.getSpec().image() + " " + page.map(it -> it.getData().get("text")).orElse("none"));
+        }
+    }
+
+    @Test
+    void liveObjectsComeFromTheTargetAndAreNeverAbsentInAnOutage() {
+        start(Mirrors.class);
+        createReady("a", "eu");
+        Resource<ConfigMap> mirror = home.client().configMaps().withName("a-mirror");
+        TestServer.await("the mirror has the page", () -> mirror.require().getData().containsValue("first first"));
+
+        start(Mirrors.class, "davit.operator.enabled=false");
+        patch("a", "{'spec': {'image': 'second'}}");
+        StringJoiner output = new StringJoiner("\n");
+        new UpgradePreview(bean(ClusterFactory.class)).run(Map.of("default", home.config()), output::add);
+        assertThat(output.toString()).containsPattern("change  ConfigMap \\S+/a-mirror");
+
+        eu.setMode(TestTarget.Mode.CLOSING_CONNECTIONS);
+        start(Mirrors.class);
+        awaitCondition("a", "TargetUnavailable");
+        assertThat(mirror.require().getData()).containsEntry("text", "first first");
     }
 
     @Operator(orderedTeardown = true)
