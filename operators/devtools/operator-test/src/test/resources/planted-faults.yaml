@@ -58,8 +58,8 @@
   faulty: "Permit.DELETE"
 - name: guessed-reference-is-absent
   file: reconcile/step/ArgumentResolver
-  correct: "Resolved.of(Optional.empty(), absent.permit())"
-  faulty: "Resolved.known(Optional.empty())"
+  correct: "new StepResult.Objects(absent.others(), absent.permit())"
+  faulty: "new StepResult.Objects(absent.others(), Permit.DELETE)"
 - name: rejected-edit-stops-failover
   file: reconcile/step/Fallback
   correct: "return LIVE_OBJECTS;"

@@ -6,7 +6,6 @@ import io.davit.operator.Operator;
 import io.davit.operator.Ready;
 import io.davit.operator.Selection;
 import io.davit.operator.TargetCluster;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.lang.reflect.Parameter;
 import java.util.List;

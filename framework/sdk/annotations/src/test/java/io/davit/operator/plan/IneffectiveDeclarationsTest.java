@@ -132,7 +132,6 @@ class IneffectiveDeclarationsTest {
                         "Ignored.hasAddress is never called",
                         "Ignored.mark is partial, so it never deletes objects",
                         "Ignored.mark: @Live has no effect on 'thing'",
-                        
                         "Ignored.data: @Ready has no effect on 'thing'",
                         "Ignored.data: @Ready has no effect on 'data'",
                         "Ignored.remote: @Ready has no effect on 'data'",

@@ -25,4 +25,10 @@ record StoredResults(CurrentResource resource, HasMetadata defaulted, MethodStat
             default -> objects.previousResult(resource.get(), step);
         };
     }
+
+    @Override
+    public List<?> allLiveObjectsOf(Step step) {
+        objects.placements().clusterOf(step, resource.get()).ifPresent(it -> it.requireKnown(step, resource.get()));
+        return of(step);
+    }
 }

@@ -254,7 +254,8 @@ class TargetObjectsTest extends TargetFixture {
 
         @Desired("mirror")
         ConfigMap mirror(Site site, @Live Optional<ConfigMap> page) {
-            return pageOf(site.getSpec().image() + " " + page.map(it -> it.getData().get("text")).orElse("none"));
+            return pageOf(site.getSpec().image() + " "
+                    + page.map(it -> it.getData().get("text")).orElse("none"));
         }
     }
 
@@ -263,7 +264,8 @@ class TargetObjectsTest extends TargetFixture {
         start(Mirrors.class);
         createReady("a", "eu");
         Resource<ConfigMap> mirror = home.client().configMaps().withName("a-mirror");
-        TestServer.await("the mirror has the page", () -> mirror.require().getData().containsValue("first first"));
+        TestServer.await(
+                "the mirror has the page", () -> mirror.require().getData().containsValue("first first"));
 
         start(Mirrors.class, "davit.operator.enabled=false");
         patch("a", "{'spec': {'image': 'second'}}");

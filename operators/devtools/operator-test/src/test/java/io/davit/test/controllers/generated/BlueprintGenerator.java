@@ -118,7 +118,9 @@ final class BlueprintGenerator {
     }
 
     private boolean deletesObjects() {
-        return methods.stream().anyMatch(it -> it.form().role == Role.DESIRED && !it.attributes().contains("keep = true"));
+        return methods.stream()
+                .anyMatch(
+                        it -> it.form().role == Role.DESIRED && !it.attributes().contains("keep = true"));
     }
 
     private boolean isAlwaysAwaited(Method source) {
@@ -132,7 +134,8 @@ final class BlueprintGenerator {
     /** Adds a method that takes the live objects of the next one, which takes its result. */
     private void addLiveCycle() {
         Method index = append(Form.CONFIG_MAP);
-        Parameter live = new Parameter("@Live List<Secret>", append(Form.SECRETS, index).name());
+        Parameter live =
+                new Parameter("@Live List<Secret>", append(Form.SECRETS, index).name());
         methods.set(methods.indexOf(index), index.withParameters(List.of(live)));
     }
 

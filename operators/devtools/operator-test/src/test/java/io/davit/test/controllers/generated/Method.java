@@ -35,7 +35,12 @@ record Method(String name, Form form, List<String> attributes, String target, Li
     }
 
     Method without(String attribute) {
-        return new Method(name, form, attributes.stream().filter(it -> !it.equals(attribute)).toList(), target, parameters);
+        return new Method(
+                name,
+                form,
+                attributes.stream().filter(it -> !it.equals(attribute)).toList(),
+                target,
+                parameters);
     }
 
     /** Returns a copy whose objects are in the target that another method selects. */

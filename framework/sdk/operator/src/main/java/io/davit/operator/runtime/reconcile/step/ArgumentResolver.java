@@ -146,7 +146,7 @@ public final class ArgumentResolver {
                         step,
                         new Input.Result(source, cardinality, false),
                         scope,
-                        scope.previousResultOf(plan.step(source)),
+                        scope.allLiveObjectsOf(plan.step(source)),
                         Permit.DELETE);
             case Input.AdmissionInput ignored ->
                 throw new IllegalStateException(step + " can be called only during admission");

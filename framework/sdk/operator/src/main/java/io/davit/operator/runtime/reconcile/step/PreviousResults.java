@@ -7,4 +7,9 @@ import java.util.List;
 @FunctionalInterface
 public interface PreviousResults {
     List<?> of(Step step);
+
+    /** Returns the live objects of a {@code @Desired} method, or throws if there may be more than the cache has. */
+    default List<?> allLiveObjectsOf(Step step) {
+        return of(step);
+    }
 }

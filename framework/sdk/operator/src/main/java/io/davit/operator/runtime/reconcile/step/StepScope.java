@@ -135,6 +135,10 @@ public final class StepScope {
         return taskStates.get(task);
     }
 
+    List<?> allLiveObjectsOf(Step step) {
+        return previousResults.allLiveObjectsOf(step);
+    }
+
     List<?> previousResultOf(Step step) {
         return previousResults.of(step);
     }
