@@ -92,7 +92,7 @@ public final class Console implements Frontend, Authenticator {
         }
         // keeps nginx from buffering watches and logs
         visit.response().header("X-Accel-Buffering", "no");
-        routes.disconnectWhenSessionEnds(visit, secret.get());
+        routes.disconnectWhenAccessEnds(visit, secret.get());
         return routes.applySessionToken(visit, secret.get())
                 .switchIfEmpty(Mono.error(Statuses::unauthorized))
                 .then();

@@ -219,12 +219,17 @@ final class ConsoleRoutes {
         return applySessionToken(visit, secret).flatMap(user -> backend.findSessionUser(visit, user));
     }
 
-    /** Keeps a watch, a log or a shell from outliving its session. */
+    /**
+     * Keeps a watch, a log or a shell from outliving its session or its user's permission. Removing the permission is the
+     * only way to lock out a user whose credential cannot be revoked.
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // the close future is not needed
-    void disconnectWhenSessionEnds(Visit visit, String secret) {
+    void disconnectWhenAccessEnds(Visit visit, String secret) {
         visit.request()
                 .withConnection(connection -> Mono.delay(STREAM_CHECK_INTERVAL)
-                        .flatMap(unused -> findSessionUser(visit, secret).hasElement())
+                        .flatMap(unused -> findSessionUser(visit, secret))
+                        .flatMap(unused -> visit.allowed())
+                        .defaultIfEmpty(false)
                         .onErrorReturn(false)
                         .repeat()
                         .filter(isValid -> !isValid)

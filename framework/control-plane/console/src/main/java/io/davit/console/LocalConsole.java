@@ -116,7 +116,8 @@ public final class LocalConsole implements AutoCloseable {
     }
 
     private Mono<Void> handle(HttpServerRequest request, HttpServerResponse response) {
-        Visit visit = new Visit(request.uri(), request, response, Mono.empty());
+        // The cluster authorizes each request once, as it does for kubectl with the same credentials.
+        Visit visit = new Visit(request.uri(), request, response, Mono.empty(), Mono.just(true));
         if (visit.target().equals("/")) {
             return Responses.redirect(visit, ConsoleRoutes.ROOT_PATH);
         }
@@ -125,7 +126,7 @@ public final class LocalConsole implements AutoCloseable {
             return handled;
         }
         return Mono.justOrEmpty(routes.sessions().extractSecret(visit))
-                .doOnNext(secret -> routes.disconnectWhenSessionEnds(visit, secret))
+                .doOnNext(secret -> routes.disconnectWhenAccessEnds(visit, secret))
                 .flatMap(secret -> routes.findSessionUser(visit, secret))
                 .switchIfEmpty(Mono.error(Statuses::unauthorized))
                 .onErrorResume(

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A session is only as good as the credential that started it, which is verified again for each request: a bearer
  * token, a provider's tokens, or other credentials such as a password. A client certificate cannot be revoked, so it
- * counts until it expires. A session with none of these is that of an authenticating proxy, and names no user by itself.
+ * counts until it expires, like an ID token that the provider cannot confirm. A session with none of these is that of an authenticating proxy, and names no user by itself.
  *
  * @param visitor the user at the time of sign-in
  * @param credentials those of a user without a token or a certificate

@@ -58,6 +58,8 @@ class ConsoleTest {
     /** The group of the account, by the value of a header. Null stands for an outage. */
     private static final Map<String, @Nullable String> ACCOUNTS = Collections.synchronizedMap(new HashMap<>());
 
+    private static final String RBAC_PATH = "/apis/rbac.authorization.k8s.io/v1/";
+
     private static Store store;
     private static Keyring keyring;
     private static DavitServer server;
@@ -264,24 +266,69 @@ class ConsoleTest {
         Map<String, CompletableFuture<?>> watches = new HashMap<>();
         for (String key : List.of("stays", "leaves")) {
             ACCOUNTS.put(key, "system:masters");
-            HttpRequest watch = HttpRequest.newBuilder(server.url().resolve(CONFIG_MAPS_PATH + "?watch=true"))
-                    .version(version)
-                    .headers(sessionHeaders(send(browserClient, "POST", SESSION_PATH, "X-Api-Key", key)))
-                    .build();
-            HttpResponse<Stream<String>> response = browserClient
-                    .sendAsync(watch, HttpResponse.BodyHandlers.ofLines())
-                    .join();
-            assertThat(response.statusCode()).isEqualTo(200);
-            watches.put(
-                    key,
-                    CompletableFuture.supplyAsync(
-                            response.body()::count, task -> Thread.ofVirtual().start(task)));
+            String[] session = sessionHeaders(send(browserClient, "POST", SESSION_PATH, "X-Api-Key", key));
+            watches.put(key, watch(CONFIG_MAPS_PATH, version, session));
         }
 
         ACCOUNTS.remove("leaves");
         Await.atMost(Duration.ofMinutes(1)).until(Objects.requireNonNull(watches.get("leaves"))::isDone);
 
         assertThat(watches.get("stays")).isNotDone();
+    }
+
+    /** Not in the default tier, because it waits for the periodic check. */
+    @Tag("e2e")
+    @Test
+    void closesOnlyTheWatchesThatTheUserOfACertificateMayNoLongerOpen() {
+        String[] session = sessionHeaders(signInWithCertificate("lee"));
+        Map<String, CompletableFuture<?>> watches = new HashMap<>();
+        for (String resource : List.of("configmaps", "secrets")) {
+            createAsAdministrator(RBAC_PATH + "clusterroles", """
+                    {"metadata": {"name": "%1$s"}, "rules": [{"apiGroups": [""], "resources": ["%1$s"], "verbs": ["watch"]}]}
+                    """.formatted(resource));
+            createAsAdministrator(RBAC_PATH + "clusterrolebindings", """
+                    {"metadata": {"name": "%1$s"}, "roleRef": {"kind": "ClusterRole", "name": "%1$s"},
+                     "subjects": [{"kind": "User", "name": "lee"}]}
+                    """.formatted(resource));
+            watches.put(resource, watch("/api/v1/" + resource, HttpClient.Version.HTTP_2, session));
+        }
+
+        send(adminClient, "DELETE", RBAC_PATH + "clusterrolebindings/secrets");
+        Await.atMost(Duration.ofMinutes(1)).until(Objects.requireNonNull(watches.get("secrets"))::isDone);
+
+        assertThat(watches.get("configmaps")).isNotDone();
+    }
+
+    private static HttpResponse<String> signInWithCertificate(String user) {
+        try (HttpClient client = HttpClient.newBuilder()
+                .sslContext(ClientTls.trusting(List.of(keyring.authority()), keyring.client(user, List.of())))
+                .build()) {
+            return send(client, "POST", SESSION_PATH);
+        }
+    }
+
+    private static void createAsAdministrator(String path, String json) {
+        HttpRequest request = HttpRequest.newBuilder(server.url().resolve(path))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json))
+                .build();
+        HttpResponse<String> response = adminClient
+                .sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .join();
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+    }
+
+    /** Opens a watch. The result completes when it ends. */
+    private static CompletableFuture<?> watch(String path, HttpClient.Version version, String[] session) {
+        HttpRequest watch = HttpRequest.newBuilder(server.url().resolve(path + "?watch=true"))
+                .version(version)
+                .headers(session)
+                .build();
+        HttpResponse<Stream<String>> response = browserClient
+                .sendAsync(watch, HttpResponse.BodyHandlers.ofLines())
+                .join();
+        assertThat(response.statusCode()).isEqualTo(200);
+        return CompletableFuture.supplyAsync(response.body()::count, Thread::startVirtualThread);
     }
 
     @Test

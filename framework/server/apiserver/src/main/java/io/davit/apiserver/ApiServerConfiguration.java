@@ -270,7 +270,9 @@ public class ApiServerConfiguration {
                 ServerWebExchangeMatchers.anyExchange(),
                 frontend == null
                         ? List.of(filter)
-                        : List.of(new FrontendFilter(frontend, authenticators, flows.requestTimeout()), filter));
+                        : List.of(
+                                new FrontendFilter(frontend, authenticators, authorizer, flows.requestTimeout()),
+                                filter));
     }
 
     @Bean

@@ -31,8 +31,14 @@ public interface Frontend {
      *
      * @param target the path and the query, as they were sent
      * @param visitor authenticates the request with the headers that it has at subscription; empty for unknown and anonymous clients
+     * @param allowed whether the API server would authenticate and authorize the request at subscription
      */
-    record Visit(String target, HttpServerRequest request, HttpServerResponse response, Mono<Visitor> visitor) {}
+    record Visit(
+            String target,
+            HttpServerRequest request,
+            HttpServerResponse response,
+            Mono<Visitor> visitor,
+            Mono<Boolean> allowed) {}
 
     /**
      * An authenticated client.

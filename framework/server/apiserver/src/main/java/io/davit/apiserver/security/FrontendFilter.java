@@ -6,6 +6,8 @@ import io.davit.apiserver.local.LocalRequest;
 import io.davit.apiserver.security.Frontend.Visit;
 import io.davit.apiserver.security.Frontend.Visitor;
 import io.davit.apiserver.status.Statuses;
+import io.davit.rbac.Action;
+import io.davit.rbac.Authorizer;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,14 +27,17 @@ public final class FrontendFilter implements WebFilter {
 
     private final Frontend frontend;
     private final UnionAuthenticator authenticator;
+    private final Authorizer authorizer;
     private final Duration requestTimeout;
 
     /**
      * @param requestTimeout the server's request timeout
      */
-    public FrontendFilter(Frontend frontend, UnionAuthenticator authenticator, Duration requestTimeout) {
+    public FrontendFilter(
+            Frontend frontend, UnionAuthenticator authenticator, Authorizer authorizer, Duration requestTimeout) {
         this.frontend = frontend;
         this.authenticator = authenticator;
+        this.authorizer = authorizer;
         this.requestTimeout = requestTimeout;
     }
 
@@ -46,7 +51,8 @@ public final class FrontendFilter implements WebFilter {
                 request.requestHeaders().get(ApiRequest.RAW_REQUEST_URI_HEADER, ""),
                 request,
                 ServerHttpResponseDecorator.getNativeResponse(exchange.getResponse()),
-                Mono.defer(() -> authenticate(exchange)));
+                Mono.defer(() -> authenticate(exchange)),
+                Mono.defer(() -> authorize(exchange)));
         Mono<Void> response = frontend.answer(frontendExchange);
         if (response != null) {
             return response;
@@ -67,6 +73,16 @@ public final class FrontendFilter implements WebFilter {
         Credentials credentials = Credentials.of(ApiRequest.parse(exchange, requestTimeout));
         return Mono.fromCallable(() -> toAuthenticatedClient(credentials))
                 .subscribeOn(SecurityFilter.BLOCKING_SCHEDULER);
+    }
+
+    private Mono<Boolean> authorize(ServerWebExchange exchange) {
+        Action action = ApiRequest.parse(exchange, requestTimeout).info().toAction();
+        return authenticate(exchange)
+                .publishOn(SecurityFilter.BLOCKING_SCHEDULER)
+                .map(visitor ->
+                        new Impersonation(authorizer).resolveCaller(visitor.caller(), exchange.getRequest(), action))
+                .map(caller -> authorizer.decide(caller, action).allowed())
+                .defaultIfEmpty(false);
     }
 
     private @Nullable Visitor toAuthenticatedClient(Credentials credentials) {
