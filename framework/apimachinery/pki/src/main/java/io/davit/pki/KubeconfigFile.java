@@ -26,6 +26,7 @@ public record KubeconfigFile(
         String namespace) {
 
     private static final String ENTRY_NAME = "davit";
+    private static final String USER_ENTRY_PREFIX = ENTRY_NAME + "-";
 
     /** A user with the credentials that prove the name. */
     public sealed interface User {
@@ -102,21 +103,18 @@ public record KubeconfigFile(
         String name = user.name();
         String plain = name.equals(Keyring.ADMINISTRATOR) ? "admin" : name.replaceAll("[^A-Za-z0-9._@-]", "-");
         boolean ascii = StandardCharsets.US_ASCII.newEncoder().canEncode(name);
-        return ENTRY_NAME + "-" + plain + (ascii ? "" : "-" + Integer.toHexString(name.hashCode()));
+        return USER_ENTRY_PREFIX + plain + (ascii ? "" : "-" + Integer.toHexString(name.hashCode()));
     }
 
     /**
-     * Writes the file, readable only by its owner. An existing kubeconfig with entries other than Davit's is never
-     * replaced.
+     * Writes the file, readable only by its owner. It replaces no file but the one that Davit wrote for the same user.
      *
      * @throws PkiException if the file has other entries, or cannot be written
      */
     public void writeTo(Path file) {
         try {
-            if (Files.exists(file)
-                    && !isGeneratedByDavit(Files.readString(file, StandardCharsets.ISO_8859_1), userEntryName())) {
-                throw new PkiException(
-                        file + " has entries that Davit did not write: specify another file, or move this one");
+            if (Files.exists(file)) {
+                requireReplaceable(file);
             }
             Path parent = file.toAbsolutePath().getParent();
             if (parent != null) {
@@ -128,22 +126,28 @@ public record KubeconfigFile(
         }
     }
 
-    /**
-     * Returns whether all entries have Davit's names. Also true for an empty file and after kubectl has rewritten it.
-     */
-    private static boolean isGeneratedByDavit(String text, String user) {
-        boolean onlyDavitEntries = true;
-        boolean kubeconfig = text.isBlank();
-        for (String line : text.lines().toList()) {
-            String entry = line.strip();
-            kubeconfig |= entry.equals("kind: Config");
-            String item = entry.startsWith("- ") ? entry.substring(2).strip() : entry;
-            if (item.startsWith("name:")) {
-                String name = item.substring("name:".length()).strip();
-                onlyDavitEntries &= name.equals(ENTRY_NAME) || name.equals(user);
+    /** Accepts an empty file, and one that kubectl has rewritten. */
+    private void requireReplaceable(Path file) throws IOException {
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        List<String> lines = text.lines().map(String::strip).toList();
+        List<String> users = lines.stream()
+                .map(line -> line.startsWith("- ") ? line.substring(2).strip() : line)
+                .filter(item -> item.startsWith("name:"))
+                .map(item -> item.substring("name:".length()).strip())
+                .filter(name -> !name.equals(ENTRY_NAME))
+                .toList();
+        if (!(text.isBlank() || lines.contains("kind: Config"))
+                || !users.stream().allMatch(name -> name.startsWith(USER_ENTRY_PREFIX))) {
+            throw new PkiException(
+                    file + " has entries that Davit did not write: specify another file, or move this one");
+        }
+        for (String name : users) {
+            if (!name.equals(userEntryName())) {
+                throw new PkiException(
+                        "%s has the credentials of %s, not those of %s: specify another file, or move this one"
+                                .formatted(file, name.substring(USER_ENTRY_PREFIX.length()), user.name()));
             }
         }
-        return onlyDavitEntries && kubeconfig;
     }
 
     private static String base64(String text) {

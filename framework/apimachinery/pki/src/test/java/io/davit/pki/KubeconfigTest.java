@@ -114,6 +114,29 @@ class KubeconfigTest {
     }
 
     @Test
+    void keepsTheFileOfAUserWithTheNameOfAServiceAccount() {
+        Path file = tempDir.resolve("ci.kubeconfig");
+        fileOf("ci", "old").writeTo(file);
+        fileOf("ci", "new").writeTo(file);
+
+        assertThatThrownBy(
+                        () -> fileOf("system:serviceaccount:shop:ci", "other").writeTo(file))
+                .hasMessageStartingWith(
+                        file + " has the credentials of ci, not those of system:serviceaccount:shop:ci");
+        assertThat(file).content().contains("token: new");
+    }
+
+    private static KubeconfigFile fileOf(String user, String token) {
+        return new KubeconfigFile(
+                URI.create("https://127.0.0.1:6443"),
+                List.of(),
+                "",
+                "",
+                new KubeconfigFile.TokenUser(user, token),
+                "shop");
+    }
+
+    @Test
     void neverReplacesAFileThatIsNotAKubeconfig() throws IOException {
         Path file = tempDir.resolve("thesis.txt");
         Files.writeString(file, "Chapter 1");
