@@ -78,16 +78,16 @@ record ResourceReconciler(
         }
         ResourceState state = states.getOrCreate(key);
         state.setReconciling(true);
+        Optional<HasMetadata> cached = Optional.empty();
         try {
             Optional<ObjectChanges> changes = state.consumeObjectChanges();
-            return resources
-                    .get(key)
-                    .map(resource -> reconcileWatched(resource, changes, now))
+            cached = resources.get(key);
+            return cached.map(resource -> reconcileWatched(resource, changes, now))
                     .orElseGet(() -> reconcileUnwatched(key, now));
         } catch (StaleObjectException e) {
             if (!e.isCausedByAdoption()
                     && states.getOrCreate(key).incrementConflictCount() > MAX_CONSECUTIVE_CONFLICTS) {
-                return fail(key, e, now);
+                return cached.filter(this::wasEdited).isPresent() ? RETRY_WITH_BACKOFF : fail(key, e, now);
             }
             LOG.debug("{}: {}", key, e.getMessage());
             return RETRY_SOON;
@@ -99,6 +99,14 @@ record ResourceReconciler(
             state.setReconciling(false);
             limiter.onReconciled(key);
         }
+    }
+
+    /** An edit explains a conflict, and its event starts the next attempt at once. */
+    private boolean wasEdited(HasMetadata read) {
+        Key key = Key.of(read);
+        return api.find(resources.scope().kind(), key.namespace(), key.name())
+                .filter(live -> EventMapper.triggersReconcile(new ObjectChange<>(read, live)))
+                .isPresent();
     }
 
     /** What has cost this replica the Lease has usually broken its watches too, and they reconnect with backoff. */

@@ -4,6 +4,7 @@ import static io.davit.operator.runtime.reconcile.TestObjects.object;
 import static io.davit.operator.runtime.reconcile.TestObjects.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.operator.Cleanup;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
@@ -129,6 +130,35 @@ class ResourceReconcilerTest {
                 .asString()
                 .startsWith("Conflict");
         assertThat(namespace.names(ConfigMap.class)).containsExactly("a");
+    }
+
+    @Operator(name = "sites")
+    static final class FinalizedSites {
+        @External
+        void register(Site site) {}
+
+        @Cleanup
+        void unregister(Site site) {}
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void conflictsFailAReconciliationOnlyIfNoEditExplainsThem(boolean edited) {
+        operator.start(new FinalizedSites());
+        operator.settle("a");
+        namespace.delete(Site.class, "a");
+        operator.disconnect();
+        if (edited) {
+            namespace.edit("a", "note: second");
+        } else {
+            namespace.patch(Site.class, "a", "metadata: {generateName: changed}");
+        }
+        for (int i = 0; i < 10; i++) {
+            assertThat(operator.postpone("a").delay()).isLessThan(Duration.ofSeconds(1));
+        }
+
+        assertThat(operator.attempt("a"))
+                .isEqualTo(edited ? new ReconcileResult.Postponed(Requeue.WITH_BACKOFF) : new ReconcileResult.Failed());
     }
 
     @Test
