@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -28,15 +29,30 @@ public final class ApiServer implements AutoCloseable {
     private final Store store = MemoryStore.create();
     private final DavitServer server;
     private final KubernetesJson json = new KubernetesJson();
+    private final List<KubernetesClient> clients = new ArrayList<>();
     private final KubernetesClient client;
 
     public ApiServer() {
         StaticToken admin = new StaticToken(ADMIN_TOKEN, new Caller("admin", "", List.of("system:masters"), Map.of()));
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         server = DavitServer.start(DavitServerOptions.of(store, keyring).withTokens(List.of(admin)));
-        client = new KubernetesClientBuilder()
-                .withConfig(config())
+        client = newClient(config());
+    }
+
+    /** Returns a client that is closed with the server. */
+    KubernetesClient newClient(Config config) {
+        KubernetesClient created = new KubernetesClientBuilder()
+                .withConfig(config)
                 .withKubernetesSerialization(json.serialization())
+                .build();
+        clients.add(created);
+        return created;
+    }
+
+    public Config configOfServiceAccount(String namespace, String name) {
+        return new ConfigBuilder(config())
+                .withNamespace(namespace)
+                .withImpersonateUsername("system:serviceaccount:%s:%s".formatted(namespace, name))
                 .build();
     }
 
@@ -86,7 +102,7 @@ public final class ApiServer implements AutoCloseable {
 
     @Override
     public void close() {
-        client.close();
+        clients.forEach(KubernetesClient::close);
         server.close();
         store.close();
     }

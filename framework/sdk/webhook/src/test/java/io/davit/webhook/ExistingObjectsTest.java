@@ -37,9 +37,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
@@ -56,17 +53,10 @@ class ExistingObjectsTest {
         server.close();
     }
 
-    @EnableAutoConfiguration
-    static class Application {}
-
     private ConfigurableApplicationContext start(Class<?>... beans) {
-        return new SpringApplicationBuilder(Application.class)
-                .sources(beans)
-                .web(WebApplicationType.NONE)
-                .initializers(context -> context.getBeanFactory().registerSingleton("config", server.config()))
-                .run(
-                        "--davit.webhook.start-timeout=60s",
-                        "--spring.application.name=" + beans[0].getSimpleName().toLowerCase(Locale.ROOT));
+        return GeneratedInstallation.of(
+                        server, "operators", beans[0].getSimpleName().toLowerCase(Locale.ROOT), beans)
+                .start();
     }
 
     @Webhook(name = "mesh", failurePolicy = Webhook.FailurePolicy.Fail)
@@ -316,7 +306,9 @@ class ExistingObjectsTest {
         }
         // The last release has no conversion, so it depends on the copy that the previous one has converted.
         try (var webhook = start(Versions.class);
-                var release = start(Notes.class)) {
+                var release = GeneratedInstallation.of(server, "operators", "notes", Notes.class, Versions.class)
+                        .withBeans(Notes.class)
+                        .start()) {
             rejected.delete();
             Await.atMost(Duration.ofSeconds(60)).until(() -> rejected.get() == null);
             assertThat(CLEANUPS).containsOnly(true);

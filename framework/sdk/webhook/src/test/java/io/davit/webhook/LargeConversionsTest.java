@@ -24,9 +24,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
@@ -66,8 +63,7 @@ class LargeConversionsTest {
                 @Nullable String shared) {}
     }
 
-    @EnableAutoConfiguration
-    static class Application {
+    static class Versions {
         @Bean
         FieldConversion<OldZone, Zone> versions() {
             return FieldConversion.between(OldZone.class, Zone.class);
@@ -79,10 +75,7 @@ class LargeConversionsTest {
         server = new ApiServer();
         client = server.client();
         server.installCrds(OldZone.class, Zone.class);
-        application = new SpringApplicationBuilder(Application.class)
-                .web(WebApplicationType.NONE)
-                .initializers(context -> context.getBeanFactory().registerSingleton("config", server.config()))
-                .run("--davit.webhook.start-timeout=60s");
+        application = GeneratedInstallation.of(server, Versions.class).start();
     }
 
     @AfterAll

@@ -46,7 +46,9 @@ class LockOutTest {
 
     private static ApiServer server;
     private static KubernetesClient client;
-    private static final HostNames LOOPBACK_HOST_NAMES = HostNames.of(List.of("127.0.0.1"));
+    private static GeneratedInstallation installation;
+    private static KubernetesClient replicaClient;
+    private static final HostNames HOST_NAMES = HostNames.of(List.of("127.0.0.1", "policies-webhook.guard.svc"));
 
     /** A policy that fails closed. */
     @Webhook(name = "image-policy", failurePolicy = FailurePolicy.Fail)
@@ -75,6 +77,8 @@ class LockOutTest {
         server = new ApiServer();
         client = server.client();
         List.of("kube-system", "kube-node-lease", "guard", "shop").forEach(server::createNamespaceIfAbsent);
+        installation = GeneratedInstallation.of(server, "guard", "policies", ImagePolicy.class);
+        replicaClient = installation.newClient();
     }
 
     @AfterEach
@@ -89,24 +93,36 @@ class LockOutTest {
         server.close();
     }
 
-    private Registration newRegistration(int port) {
-        return newRegistration(port, Set.of());
+    /** A process outside the cluster has the credentials of its developer, and removes its configurations. */
+    private Registration newLocalRegistration(int port, Set<String> crdNames) {
+        return newRegistration(client, new WebhookLocation.OutOfCluster("127.0.0.1", port), crdNames);
     }
 
-    private Registration newRegistration(int port, Set<String> crdNames) {
+    private Registration newRegistration(KubernetesClient caller, WebhookLocation location, Set<String> crdNames) {
         return new Registration(
-                client,
+                caller,
                 server.json().mapper(),
-                "policies",
+                installation.configurationName(),
                 "guard",
-                new WebhookLocation.OutOfCluster("127.0.0.1", port),
+                location,
                 WebhookEntries.create(policyWebhooks.getFirst(), NamespaceScope.of(Set.of(), List.of("guard"))),
                 crdNames);
     }
 
-    /** Starts the webhooks in their own namespace, {@code guard}. */
+    /** Starts a replica in its own namespace, {@code guard}. */
     private Webhooks startWebhooks() {
-        Webhooks webhooks = newWebhooks(Duration.ofSeconds(30), this::newRegistration);
+        return start(port -> newRegistration(
+                replicaClient,
+                new WebhookLocation.InCluster("guard", installation.service(), port, "replica"),
+                Set.of()));
+    }
+
+    private Webhooks startLocalWebhooks() {
+        return start(port -> newLocalRegistration(port, Set.of()));
+    }
+
+    private Webhooks start(IntFunction<Registration> registration) {
+        Webhooks webhooks = newWebhooks(Duration.ofSeconds(30), registration);
         webhooks.start();
         return webhooks;
     }
@@ -115,8 +131,8 @@ class LockOutTest {
         return new Webhooks(
                 new Webhooks.Settings(true, "127.0.0.1", 0, startTimeout, Duration.ofMillis(50), Duration.ZERO),
                 () -> new InMemoryCertificates(
-                        ServerIdentity.create("policies", LOOPBACK_HOST_NAMES, Clock.systemUTC()),
-                        LOOPBACK_HOST_NAMES,
+                        ServerIdentity.create("policies", HOST_NAMES, Clock.systemUTC()),
+                        HOST_NAMES,
                         Duration.ofMinutes(1),
                         Clock.systemUTC()),
                 new WebhookDispatcher(
@@ -128,19 +144,9 @@ class LockOutTest {
                 registration);
     }
 
-    /** Simulates a crash of all replicas, which leaves webhook configurations without a server. */
+    /** Leaves webhook configurations without a server, because a webhook that fails closed stays registered. */
     private void leaveStaleRegistration() {
-        Webhooks webhooks = startWebhooks();
-        var left = client.admissionRegistration()
-                .v1()
-                .validatingWebhookConfigurations()
-                .withName("policies")
-                .get();
-        webhooks.stop();
-        left.getMetadata().setResourceVersion(null);
-        left.getMetadata().setUid(null);
-        left.getMetadata().setManagedFields(null);
-        client.resource(left).create();
+        startWebhooks().stop();
     }
 
     private static Pod createPod(String namespace, String image) {
@@ -178,14 +184,14 @@ class LockOutTest {
     /** A registration without a server would reject all matching writes. */
     @Test
     void staysRegisteredOnlyWhileAReplicaServes() {
-        assertThatThrownBy(() -> newRegistration(1)
-                        .ensureRegistered(ServerIdentity.create("policies", LOOPBACK_HOST_NAMES, Clock.systemUTC())
+        assertThatThrownBy(() -> newLocalRegistration(1, Set.of())
+                        .ensureRegistered(ServerIdentity.create("policies", HOST_NAMES, Clock.systemUTC())
                                 .authorities()))
                 .hasMessageStartingWith("the connectivity check failed: ")
                 .hasMessageContaining("https://127.0.0.1:1/trial");
         assertThat(createPod("shop", "nginx")).isNotNull();
 
-        Webhooks webhooks = startWebhooks();
+        Webhooks webhooks = startLocalWebhooks();
         assertThatThrownBy(() -> createPod("shop", "nginx")).hasMessageContaining("'nginx' has no tag");
         webhooks.stop();
         assertThat(createPod("shop", "nginx")).isNotNull();
@@ -200,10 +206,10 @@ class LockOutTest {
     /** Only some webhooks are registered, because one CRD is missing. */
     @Test
     void removesPartialRegistrationOnStop() {
-        Webhooks webhooks = newWebhooks(Duration.ZERO, port -> newRegistration(port, Set.of("ships.example.com")));
+        Webhooks webhooks = newWebhooks(Duration.ZERO, port -> newLocalRegistration(port, Set.of("ships.example.com")));
         webhooks.start();
         var left = client.admissionRegistration().v1().validatingWebhookConfigurations();
-        left.withName("policies")
+        left.withName(installation.configurationName())
                 .waitUntilCondition(
                         configuration -> configuration != null
                                 && configuration.getWebhooks().stream()
@@ -220,7 +226,7 @@ class LockOutTest {
 
     @Test
     void enforcesWebhookImmediatelyAfterRestart() {
-        Webhooks webhooks = startWebhooks();
+        Webhooks webhooks = startLocalWebhooks();
         webhooks.stop();
         assertThat(createPod("shop", "nginx")).isNotNull();
         webhooks.start();
@@ -278,7 +284,7 @@ class LockOutTest {
         var configuration = client.admissionRegistration()
                 .v1()
                 .validatingWebhookConfigurations()
-                .withName("policies");
+                .withName(installation.configurationName());
         String right = caBundle(configuration.get().getWebhooks());
         configuration.edit(changed -> {
             changed.getWebhooks().getFirst().getClientConfig().setCaBundle("bm9uZQ==");

@@ -11,6 +11,7 @@ import io.davit.webhook.Boat;
 import io.davit.webhook.BoatV2;
 import io.davit.webhook.BoatVersions;
 import io.davit.webhook.Boats;
+import io.davit.webhook.GeneratedInstallation;
 import io.davit.webhook.Webhooks;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.authentication.TokenReview;
@@ -26,8 +27,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,39 +40,38 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
 
-/** Tests an application outside a cluster, from its beans to the responses that users get. */
+/** Tests an application, installed or outside a cluster, from its beans to the responses that users get. */
 @Timeout(120)
 class ApplicationTest {
 
-    private static ApiServer server;
+    private final ApiServer server = new ApiServer();
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     static class Application {}
 
-    @BeforeAll
-    static void start() {
-        server = new ApiServer();
+    @BeforeEach
+    void start() {
         server.installCrds(Boat.class, BoatV2.class);
     }
 
-    @AfterAll
-    static void stop() {
+    @AfterEach
+    void stop() {
         server.close();
     }
 
-    private static ConfigurableApplicationContext startApplication(Class<?>... beans) {
+    /** Starts a process outside the cluster, which has the credentials of its developer. */
+    private ConfigurableApplicationContext startApplication(Class<?>... beans) {
         return buildApplication(beans).run();
     }
 
-    private static SpringApplicationBuilder buildApplication(Class<?>... beans) {
+    private SpringApplicationBuilder buildApplication(Class<?>... beans) {
         return new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .properties("spring.application.name=harbour", "davit.webhook.start-timeout=60s")
                 .initializers(context -> {
                     GenericApplicationContext beanFactory = (GenericApplicationContext) context;
                     beanFactory.registerBean(Config.class, server::config);
-                    beanFactory.registerBean(MeterRegistry.class, SimpleMeterRegistry::new);
                     Stream.of(beans).forEach(beanFactory::registerBean);
                 });
     }
@@ -87,7 +87,11 @@ class ApplicationTest {
     @Test
     void servesValidatingMutatingAndConversionWebhooks() {
         KubernetesClient client = server.client();
-        try (ConfigurableApplicationContext application = startApplication(Boats.class, BoatVersions.class)) {
+        try (ConfigurableApplicationContext application = GeneratedInstallation.of(
+                        server, Boats.class, BoatVersions.class)
+                .application()
+                .sources(SimpleMeterRegistry.class)
+                .run()) {
             client.resource(newBoat("ada", 9)).create();
             BoatV2 stored = client.resources(BoatV2.class)
                     .inNamespace("default")
@@ -109,7 +113,6 @@ class ApplicationTest {
                             .count())
                     .isEqualTo(1);
         }
-        assertThat(client.resource(newBoat("eve", 101)).create()).isNotNull();
     }
 
     @Test
@@ -142,17 +145,19 @@ class ApplicationTest {
                     .containsOnly(
                             Base64.getEncoder().encodeToString(selfSigned.pem().getBytes(StandardCharsets.US_ASCII)));
         }
+        assertThat(client.resource(newBoat("long", 101)).create()).isNotNull();
     }
 
     @Test
     @Tag("e2e")
     void kubectlShowsTheDenial() throws IOException, InterruptedException {
-        try (ConfigurableApplicationContext ignored = startApplication(Boats.class, BoatVersions.class)) {
+        try (ConfigurableApplicationContext ignored = GeneratedInstallation.of(server, Boats.class, BoatVersions.class)
+                .start()) {
             assertKubectlIsDenied();
         }
     }
 
-    private static void assertKubectlIsDenied() throws IOException, InterruptedException {
+    private void assertKubectlIsDenied() throws IOException, InterruptedException {
         Config config = server.config();
         Process process = new ProcessBuilder(
                         "kubectl",

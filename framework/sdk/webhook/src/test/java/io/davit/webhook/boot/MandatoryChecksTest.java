@@ -18,6 +18,7 @@ import io.davit.webhook.Boat;
 import io.davit.webhook.BoatV2;
 import io.davit.webhook.BoatVersions;
 import io.davit.webhook.Boats;
+import io.davit.webhook.GeneratedInstallation;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -29,8 +30,6 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.SpecReplicas;
 import io.fabric8.kubernetes.model.annotation.StatusReplicas;
 import io.fabric8.kubernetes.model.annotation.Version;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -41,7 +40,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -55,9 +53,6 @@ class MandatoryChecksTest {
 
     private final ApiServer server = new ApiServer();
     private final KubernetesClient client = server.client();
-
-    @TempDir
-    private Path directory;
 
     @Group("harbour.example.com")
     @Version("v1")
@@ -132,7 +127,7 @@ class MandatoryChecksTest {
     }
 
     @Test
-    void rejectsAnEditWhereverAndHoweverItIsMade() throws IOException {
+    void rejectsAnEditWhereverAndHoweverItIsMade() {
         Resource<Pier> withoutDefaults = create("shop", "old", null);
         try (ConfigurableApplicationContext ignored = startOperator(Piers.class)) {
             for (String namespace : List.of("shop", "default", "kube-system")) {
@@ -166,7 +161,7 @@ class MandatoryChecksTest {
     }
 
     @Test
-    void anOutageBlocksEditsButNoStatusWriteFinalizerOrDeletion() throws IOException {
+    void anOutageBlocksEditsButNoStatusWriteFinalizerOrDeletion() {
         Resource<Pier> pier = create("default", "north", 10);
         create("shop", "south", 10);
         patch(pier, "{metadata: {annotations: {team: a}}}");
@@ -190,7 +185,7 @@ class MandatoryChecksTest {
     }
 
     @Test
-    void checksAScaleWithoutThePermissionToGetTheResource() throws IOException {
+    void checksAScaleWithoutThePermissionToGetTheResource() {
         try (ConfigurableApplicationContext ignored = startOperator(ShortPiers.class)) {
             create("shop", "north", 9);
             Resource<Pier> pier = create("shop", "south", 1);
@@ -203,7 +198,7 @@ class MandatoryChecksTest {
     }
 
     @Test
-    void aFailingCheckRejectsEverythingButTheReleaseOfATerminatingResource() throws IOException {
+    void aFailingCheckRejectsEverythingButTheReleaseOfATerminatingResource() {
         Resource<Pier> live = create("shop", "south", 10);
         try (ConfigurableApplicationContext ignored = startOperator(ShortPiers.class)) {
             Resource<Pier> pier = create("shop", "north", 1);
@@ -226,7 +221,7 @@ class MandatoryChecksTest {
     }
 
     @Test
-    void isReadyForItsWebhooksWhileAnotherOperatorLacksItsCrd() throws IOException {
+    void isReadyForItsWebhooksWhileAnotherOperatorLacksItsCrd() {
         try (ConfigurableApplicationContext application = startOperator(ShortPiers.class, Boats.class)) {
             ApplicationAvailability availability = application.getBean(ApplicationAvailability.class);
 
@@ -239,7 +234,7 @@ class MandatoryChecksTest {
     }
 
     @Test
-    void isNotReadyWhileItsOnlyOperatorLacksItsCrd() throws IOException {
+    void isNotReadyWhileItsOnlyOperatorLacksItsCrd() {
         try (ConfigurableApplicationContext application = startOperator(Boats.class)) {
             Operators operators = application.getBean(Operators.class);
             Await.atMost(Duration.ofSeconds(30))
@@ -251,7 +246,7 @@ class MandatoryChecksTest {
     }
 
     @Test
-    void isReadyForConversionsBeforeAnyOperatorHasStarted() throws IOException {
+    void isReadyForConversionsBeforeAnyOperatorHasStarted() {
         server.installCrds(Boat.class, BoatV2.class);
         client.apiextensions()
                 .v1()
@@ -266,7 +261,7 @@ class MandatoryChecksTest {
     }
 
     @Test
-    void convertsWithTheGeneratedPermissions() throws IOException {
+    void convertsWithTheGeneratedPermissions() {
         server.installCrds(Boat.class, BoatV2.class);
         try (ConfigurableApplicationContext ignored = startOperator(Boats.class, BoatVersions.class)) {
             Boat boat = new Boat();
@@ -279,8 +274,8 @@ class MandatoryChecksTest {
         }
     }
 
-    private ConfigurableApplicationContext startOperator(Class<?>... beans) throws IOException {
-        return GeneratedInstallation.of(server, directory, beans).start();
+    private ConfigurableApplicationContext startOperator(Class<?>... beans) {
+        return GeneratedInstallation.of(server, beans).start();
     }
 
     private Resource<Pier> create(String namespace, String name, @Nullable Integer berths) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.davit.generator.build.Generation;
@@ -18,6 +19,7 @@ import io.davit.webhook.Boat;
 import io.davit.webhook.BoatV2;
 import io.davit.webhook.BoatVersions;
 import io.davit.webhook.Boats;
+import io.davit.webhook.GeneratedInstallation;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -40,7 +42,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 
-/** The webhooks of an OLM bundle. The test does OLM's part: it issues the certificate and registers the webhooks. */
+/** The webhooks of an OLM bundle. The test does OLM's part: it grants the permissions, issues the certificate and registers the webhooks. */
 @Timeout(120)
 @Tag("slow")
 class OlmTest {
@@ -94,8 +96,9 @@ class OlmTest {
 
     @Test
     void servesTheDeclaredWebhooksWithoutRegisteringThem() throws IOException {
-        JsonNode declared =
-                YAML_MAPPER.readTree(generateBundle(Boats.class).toFile()).at("/spec/webhookdefinitions/1");
+        JsonNode spec =
+                YAML_MAPPER.readTree(generateBundle(Boats.class).toFile()).get("spec");
+        JsonNode declared = spec.at("/webhookdefinitions/1");
         Map<String, String> pem = ServerIdentity.create("olm", HostNames.of(List.of("127.0.0.1")), Clock.systemUTC())
                 .toPem();
         for (String file : List.of("tls.crt", "tls.key")) {
@@ -104,7 +107,7 @@ class OlmTest {
         byte[] caPem = Objects.requireNonNull(pem.get("ca.crt")).getBytes(StandardCharsets.US_ASCII);
         int port = FreePort.next();
         try (ApiServer server = new ApiServer();
-                ConfigurableApplicationContext ignored = startApplication(server, port)) {
+                ConfigurableApplicationContext ignored = startApplication(server, spec, port)) {
             KubernetesClient client = server.client();
             assertThat(client.admissionRegistration()
                             .v1()
@@ -135,8 +138,9 @@ class OlmTest {
         }
     }
 
-    private ConfigurableApplicationContext startApplication(ApiServer server, int port) {
+    private ConfigurableApplicationContext startApplication(ApiServer server, JsonNode spec, int port) {
         server.installCrds(Boat.class, BoatV2.class);
+        grantPermissions(server.client(), spec.at("/install/spec"));
         return new SpringApplicationBuilder(ApplicationTest.Application.class)
                 .web(WebApplicationType.NONE)
                 .properties(
@@ -146,10 +150,27 @@ class OlmTest {
                         "davit.webhook.port=" + port,
                         "davit.webhook.certificates=file:" + directory)
                 .initializers(context -> {
-                    ((GenericApplicationContext) context).registerBean(Config.class, server::config);
+                    ((GenericApplicationContext) context)
+                            .registerBean(Config.class, () -> server.configOfServiceAccount("default", "harbour"));
                     ((GenericApplicationContext) context).registerBean(Boats.class);
                 })
                 .run();
+    }
+
+    /** For an installation that watches all namespaces, OLM grants all permissions cluster-wide. */
+    private static void grantPermissions(KubernetesClient client, JsonNode strategy) {
+        ArrayNode rules = YAML_MAPPER.createArrayNode();
+        strategy.findValues("rules").forEach(each -> each.forEach(rules::add));
+        client.resource("""
+                {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": {"name": "olm"}, "rules": %s}
+                """.formatted(rules)).create();
+        client.resource("""
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRoleBinding
+                metadata: {name: olm}
+                roleRef: {kind: ClusterRole, name: olm}
+                subjects: [{kind: ServiceAccount, namespace: default, name: harbour}]
+                """).create();
     }
 
     private static Boat invalidBoat(String namespace) {

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.pki.HostNames;
 import io.davit.webhook.ApiServer;
+import io.davit.webhook.Boats;
+import io.davit.webhook.GeneratedInstallation;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,14 +26,15 @@ import org.junit.jupiter.api.Timeout;
 class SharedCertificatesTest {
 
     private static ApiServer server;
+    private static KubernetesClient replicaClient;
 
     private Resource<Secret> secret;
 
     private static SharedCertificates newReplica() {
         return new SharedCertificates(
-                server.client(),
+                replicaClient,
                 "default",
-                "pages-webhook",
+                "default-pages-webhook",
                 HostNames.of(List.of("pages.default.svc")),
                 Duration.ofMinutes(10),
                 Clock.systemUTC());
@@ -38,13 +42,15 @@ class SharedCertificatesTest {
 
     @BeforeEach
     void resetSecret() {
-        secret = server.client().secrets().inNamespace("default").withName("pages-webhook");
+        secret = server.client().secrets().inNamespace("default").withName("default-pages-webhook");
         secret.delete();
     }
 
     @BeforeAll
     static void start() {
         server = new ApiServer();
+        replicaClient = GeneratedInstallation.of(server, "default", "pages", Boats.class)
+                .newClient();
     }
 
     @AfterAll
@@ -73,7 +79,7 @@ class SharedCertificatesTest {
                 .resource(new SecretBuilder()
                         .withNewMetadata()
                         .withNamespace("default")
-                        .withName("pages-webhook")
+                        .withName("default-pages-webhook")
                         .addToLabels("a", "b")
                         .endMetadata()
                         .build())
@@ -102,7 +108,7 @@ class SharedCertificatesTest {
                 .resource(new SecretBuilder()
                         .withNewMetadata()
                         .withNamespace("default")
-                        .withName("pages-webhook")
+                        .withName("default-pages-webhook")
                         .endMetadata()
                         .withStringData(Map.of("tls.crt", "nonsense"))
                         .build())

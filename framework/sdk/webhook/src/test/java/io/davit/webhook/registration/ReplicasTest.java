@@ -8,6 +8,8 @@ import io.davit.operator.Admission;
 import io.davit.operator.Webhook.FailurePolicy;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.webhook.ApiServer;
+import io.davit.webhook.Boats;
+import io.davit.webhook.GeneratedInstallation;
 import io.davit.webhook.review.AdmissionWebhook;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
@@ -32,7 +34,7 @@ class ReplicasTest {
     private static KubernetesClient client;
     private static final NamespaceScope SCOPE = NamespaceScope.of(Set.of(), List.of("default"));
     private static final List<WebhookEntry> FAIL_OPEN_ENTRIES =
-            List.of(entry("pages.pods.core", FailurePolicy.Ignore), WebhookEntries.probeEntry("pages", "default"));
+            List.of(entry("pages.pods.core", FailurePolicy.Ignore), WebhookEntries.probeEntry("default-pages", "default"));
     private static final List<WebhookEntry> MIXED_ENTRIES =
             List.of(entry("open.pods.core", FailurePolicy.Ignore), entry("closed.pods.core", FailurePolicy.Fail));
 
@@ -43,20 +45,16 @@ class ReplicasTest {
                 .getFirst();
     }
 
-    /** Installs the Service and registers the entries. */
+    /** Installs the application and registers the entries. */
     private static Registration register(String namespace, List<WebhookEntry> entries) {
-        server.createNamespaceIfAbsent(namespace);
-        client.resource("""
-                apiVersion: v1
-                kind: Service
-                metadata: {name: pages-webhook, namespace: %s}
-                spec: {type: ExternalName, externalName: localhost}
-                """.formatted(namespace)).serverSideApply();
-        WebhookLocation location = new WebhookLocation.InCluster(namespace, "pages-webhook", 443, "pages-1");
-        WebhookConfigurations configurations = new WebhookConfigurations(client, "pages");
+        GeneratedInstallation installation = GeneratedInstallation.of(server, namespace, "pages", Boats.class);
+        KubernetesClient replica = installation.newClient();
+        String name = installation.configurationName();
+        WebhookLocation location = new WebhookLocation.InCluster(namespace, installation.service(), 443, "pages-1");
+        WebhookConfigurations configurations = new WebhookConfigurations(replica, name);
         configurations.createIfAbsent(location);
         configurations.write(entries, location, "bm9uZQ==");
-        return new Registration(client, server.json().mapper(), "pages", namespace, location, entries, Set.of());
+        return new Registration(replica, server.json().mapper(), name, namespace, location, entries, Set.of());
     }
 
     @BeforeAll
@@ -98,12 +96,12 @@ class ReplicasTest {
         client.resource(slice).forceConflicts().serverSideApply();
     }
 
-    private static List<String> registeredWebhooks() {
+    private static List<String> registeredWebhooks(String namespace) {
         return client
                 .admissionRegistration()
                 .v1()
                 .validatingWebhookConfigurations()
-                .withName("pages")
+                .withName(namespace + "-pages")
                 .get()
                 .getWebhooks()
                 .stream()
@@ -115,7 +113,7 @@ class ReplicasTest {
     void keepsTheRegistrationWhileAnotherReplicaRuns() {
         publishBothEndpoints(new EndpointConditionsBuilder().withReady(true).build());
         assertThat(register("default", FAIL_OPEN_ENTRIES).unregister()).isFalse();
-        assertThat(registeredWebhooks()).hasSize(2);
+        assertThat(registeredWebhooks("default")).hasSize(2);
     }
 
     @Test
@@ -125,7 +123,7 @@ class ReplicasTest {
                 .withTerminating(true)
                 .build());
         assertThat(register("default", FAIL_OPEN_ENTRIES).unregister()).isTrue();
-        assertThat(registeredWebhooks()).isEmpty();
+        assertThat(registeredWebhooks("default")).isEmpty();
     }
 
     @Test
@@ -135,7 +133,7 @@ class ReplicasTest {
                 .withTerminating(true)
                 .build());
         assertThat(register("default", FAIL_OPEN_ENTRIES).unregister()).isTrue();
-        assertThat(registeredWebhooks()).isEmpty();
+        assertThat(registeredWebhooks("default")).isEmpty();
     }
 
     @Test
@@ -143,11 +141,11 @@ class ReplicasTest {
         Registration registration = register("drained", MIXED_ENTRIES);
 
         assertThat(registration.unregister()).isFalse();
-        assertThat(registeredWebhooks()).containsExactly("closed.pods.core");
+        assertThat(registeredWebhooks("drained")).containsExactly("closed.pods.core");
 
         client.services().inNamespace("drained").withName("pages-webhook").delete();
         assertThat(registration.unregister()).isTrue();
-        assertThat(registeredWebhooks()).isEmpty();
+        assertThat(registeredWebhooks("drained")).isEmpty();
     }
 
     /** The namespace controller deletes the pods before the Service. */
@@ -163,7 +161,7 @@ class ReplicasTest {
                         .withName("pages-webhook")
                         .get())
                 .isNotNull();
-        assertThat(registeredWebhooks()).isEmpty();
+        assertThat(registeredWebhooks("deleted")).isEmpty();
     }
 
     @Test
@@ -171,12 +169,12 @@ class ReplicasTest {
         register("default", MIXED_ENTRIES);
         publishBothEndpoints(new EndpointConditionsBuilder().withReady(true).build());
         WebhookLocation laptop = new WebhookLocation.OutOfCluster("127.0.0.1", 1);
-        Registration local =
-                new Registration(client, server.json().mapper(), "pages", "default", laptop, List.of(), Set.of());
+        Registration local = new Registration(
+                client, server.json().mapper(), "default-pages", "default", laptop, List.of(), Set.of());
 
         assertThatThrownBy(() -> local.ensureRegistered(List.of())).hasMessageContaining("default/pages-webhook");
         local.unregister();
 
-        assertThat(registeredWebhooks()).containsExactly("open.pods.core", "closed.pods.core");
+        assertThat(registeredWebhooks("default")).containsExactly("open.pods.core", "closed.pods.core");
     }
 }
