@@ -23,7 +23,6 @@
 {{- end }}
 - name: DAVIT_BACKUP_DATAMOVER_PODTEMPLATE
   value: {{ omit $mover "image" "resources" "restic" "port" "networkPolicyNamespaces" "parallelism" | toJson | quote }}
-{{- if dig "restic" true $mover }}
 - name: DAVIT_BACKUP_DATAMOVER_SERVERADDRESS
   valueFrom:
     fieldRef:
@@ -32,7 +31,6 @@
   value: {{ $mover.port | default 8445 | quote }}
 - name: DAVIT_BACKUP_DATAMOVER_PARALLELISM
   value: {{ $mover.parallelism | default 3 | quote }}
-{{- end }}
 {{- range $kind, $quantities := $mover.resources }}
 {{- $pairs := list }}
 {{- range $name, $quantity := $quantities }}

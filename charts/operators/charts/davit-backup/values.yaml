@@ -185,8 +185,6 @@ dataMover:
     # By default the operator's tag.
     tag: ""
     digest: ""
-  # Whether the pods use restic, which transfers only changes. Otherwise they send all files through the API server, one volume at a time.
-  restic: true
   # The port of the operator's pod that restic connects to.
   port: 8445
   # Existing namespaces that deny egress by default. Each gets a NetworkPolicy that lets data movers reach that port.

@@ -1,7 +1,6 @@
 {{- /* A data mover that cannot reach the operator sends all files through the API server. */}}
 {{- $mover := .Values.dataMover | default dict }}
 {{- $port := $mover.port | default 8445 }}
-{{- if dig "restic" true $mover }}
 {{- if (.Values.networkPolicy).enabled }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -43,5 +42,4 @@ spec:
           kubernetes.io/metadata.name: {{ toYaml $.Release.Namespace }}
       podSelector:
         matchLabels: {{- include "davit.selector" $ | nindent 10 }}
-{{- end }}
 {{- end }}
