@@ -36,7 +36,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.PrintWriter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -90,32 +89,8 @@ final class BackupRecoverCommand implements Callable<Integer> {
                     "The lost cluster, by the beginning of its ID (default: the only other one, or else this one).")
     private @Nullable String clusterId;
 
-    @Option(
-            names = {"-n", "--namespace"},
-            paramLabel = "NAME",
-            split = ",",
-            description = "Recovers only this namespace. Can be repeated.")
-    private List<String> namespaces = List.of();
-
-    @Option(
-            names = "--exclude",
-            paramLabel = "NAMES",
-            split = ",",
-            description =
-                    "Leaves out these resources or volumes, such as ingresses.networking.k8s.io,volumes/shop/cache.")
-    private List<String> excluded = List.of();
-
-    @Option(
-            names = "--map-storage-class",
-            paramLabel = "FROM=TO",
-            description = "Replaces a StorageClass. Can be repeated.")
-    private Map<String, String> storageClassMapping = Map.of();
-
-    @Option(
-            names = "--map-registry",
-            paramLabel = "FROM=TO",
-            description = "Replaces an image registry, or a path in one. Can be repeated.")
-    private Map<String, String> registryMapping = Map.of();
+    @Mixin
+    private RestoreOptions options = new RestoreOptions();
 
     @Option(
             names = "--status-of",
@@ -131,22 +106,6 @@ final class BackupRecoverCommand implements Callable<Integer> {
             description =
                     "Attaches the disks of these PersistentVolumes of the lost cluster, or of all with '*'. Never use it in a rehearsal.")
     private List<String> reusedPvs = List.of();
-
-    @Option(
-            names = "--prerequisite",
-            paramLabel = "NAMES",
-            split = ",",
-            description =
-                    "Starts these before the dumps, besides those that the Backup names: a database's operator such as deployments.apps/operators/postgres, namespaces/operators, or none.")
-    private List<String> prerequisites = List.of();
-
-    @Option(
-            names = "--covered-volume",
-            paramLabel = "NAMES",
-            split = ",",
-            description =
-                    "Restores a dump instead of the files of these volumes, such as volumes/shop/data, if the run does not record which hold its database.")
-    private List<String> coveredVolumes = List.of();
 
     @Option(
             names = "--rehearsal",
@@ -350,14 +309,14 @@ final class BackupRecoverCommand implements Callable<Integer> {
 
     private RecoveryRequest request() {
         return new RecoveryRequest(
-                namespaces,
-                excluded,
-                new TreeMap<>(storageClassMapping),
-                new TreeMap<>(registryMapping),
+                options.namespaces(),
+                options.excluded(),
+                new TreeMap<>(options.storageClassMapping()),
+                new TreeMap<>(options.registryMapping()),
                 statusOf.stream().distinct().toList(),
                 reusedPvs,
-                prerequisites,
-                coveredVolumes,
+                options.prerequisites(),
+                options.coveredVolumes(),
                 rehearsal,
                 sharingWorkloads);
     }
@@ -453,11 +412,11 @@ final class BackupRecoverCommand implements Callable<Integer> {
         private void requireMappingsMatch(RecoveryPlan plan, Migration mappings) {
             if (!plan.overwritten().isEmpty()) {
                 RecoveryScope.reject(Stream.concat(
-                                storageClassMapping.keySet().stream()
+                                options.storageClassMapping().keySet().stream()
                                         .flatMap(name -> Stream.ofNullable(mappings.unmatchedStorageClasses()
                                                 .get(name)))
                                         .map("--map-storage-class: "::concat),
-                                registryMapping.keySet().stream()
+                                options.registryMapping().keySet().stream()
                                         .flatMap(name -> Stream.ofNullable(
                                                 mappings.unmatchedRegistries().get(name)))
                                         .map("--map-registry: "::concat))

@@ -65,12 +65,8 @@ final class BackupRestoreCommand implements Callable<Integer> {
             description = "Writes the application data and one YAML file per object into this new directory.")
     private @Nullable Path targetDirectory;
 
-    @Option(
-            names = {"-n", "--namespace"},
-            paramLabel = "NAME",
-            split = ",",
-            description = "Restores only this namespace of the backup. Can be repeated.")
-    private List<String> includedNamespaces = List.of();
+    @Mixin
+    private RestoreOptions options = new RestoreOptions();
 
     @Option(
             names = "--object",
@@ -98,18 +94,6 @@ final class BackupRestoreCommand implements Callable<Integer> {
     private Map<String, String> namespaceMapping = Map.of();
 
     @Option(
-            names = "--map-storage-class",
-            paramLabel = "FROM=TO",
-            description = "Replaces a StorageClass. Can be repeated.")
-    private Map<String, String> storageClassMapping = Map.of();
-
-    @Option(
-            names = "--map-registry",
-            paramLabel = "FROM=TO",
-            description = "Replaces an image registry, or a path in one. Can be repeated.")
-    private Map<String, String> registryMapping = Map.of();
-
-    @Option(
             names = "--patches",
             paramLabel = "FILE",
             description = "A YAML file with a list of patches, as in the spec.patches of a Restore.")
@@ -121,29 +105,6 @@ final class BackupRestoreCommand implements Callable<Integer> {
             split = ",",
             description = "Restores only these resources, such as deployments.apps,secrets.")
     private @Nullable List<String> resources;
-
-    @Option(
-            names = "--exclude",
-            paramLabel = "NAMES",
-            split = ",",
-            description =
-                    "Leaves out these resources or volumes, such as ingresses.networking.k8s.io,volumes/shop/cache.")
-    private List<String> excluded = List.of();
-
-    @Option(
-            names = "--prerequisite",
-            paramLabel = "NAMES",
-            split = ",",
-            description = "Starts these before the dumps, such as deployments.apps/operators/postgres, or none.")
-    private List<String> prerequisites = List.of();
-
-    @Option(
-            names = "--covered-volume",
-            paramLabel = "NAMES",
-            split = ",",
-            description =
-                    "Restores a dump instead of the files of these volumes, such as volumes/shop/data, if the run does not record which hold its database.")
-    private List<String> coveredVolumes = List.of();
 
     @Option(
             names = "--conflicts",
@@ -173,7 +134,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
                     ? runOption.resolveRun(repository, run -> restoreSpec(run, patches))
                     : runOption.resolveRun(repository);
             try (RunReader reader = repository.openRun(found.id())) {
-                FilteredRunReader selected = new FilteredRunReader(reader, includedNamespaces, objects);
+                FilteredRunReader selected = new FilteredRunReader(reader, options.namespaces(), objects);
                 selected.requireEveryFilterMatches();
                 if (targetDirectory == null) {
                     return restore(found, reader, patches, out);
@@ -311,23 +272,23 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 run.id().series(),
                 run.id().name(),
                 null,
-                includedNamespaces,
+                options.namespaces(),
                 namespaceMapping,
                 null,
                 resources,
-                excluded,
+                options.excluded(),
                 conflictPolicy,
                 null,
                 null,
                 dryRun,
                 objects,
-                storageClassMapping,
-                registryMapping,
+                options.storageClassMapping(),
+                options.registryMapping(),
                 patches,
                 null,
                 null,
                 null,
-                new Restore.Stages(null, null, false, prerequisites, coveredVolumes),
+                new Restore.Stages(null, null, false, options.prerequisites(), options.coveredVolumes()),
                 null);
     }
 
