@@ -124,6 +124,11 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              coveredVolumes:
+                description: The first 100 volumes whose files were left out because a dump covers them, such as volumes/shop/data-postgres-0.
+                items:
+                  type: string
+                type: array
               failure:
                 description: The cause of the failure, if the run failed permanently.
                 properties:

@@ -100,6 +100,11 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
             @Nullable
             Long omittedVolumes,
 
+            @JsonPropertyDescription("The first 100 volumes whose files were left out because a dump covers them, such"
+                    + " as volumes/shop/data-postgres-0.")
+            @Nullable
+            List<String> coveredVolumes,
+
             @PrinterColumn(name = "Warnings") @JsonPropertyDescription("The number of warnings.") @Nullable
             Long warningCount,
 
@@ -142,6 +147,7 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
                     null,
                     null,
                     null,
+                    null,
                     null);
         }
 
@@ -164,6 +170,7 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
                     missing,
                     volumes,
                     omittedVolumes,
+                    coveredVolumes,
                     warningCount,
                     warnings,
                     transfer);

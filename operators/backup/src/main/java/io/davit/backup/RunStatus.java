@@ -1,8 +1,10 @@
 package io.davit.backup;
 
+import io.davit.backup.content.DataPath;
 import io.davit.backup.content.DataSummary;
 import io.davit.backup.content.MissingResources;
 import io.davit.backup.content.RunWarnings;
+import io.davit.backup.content.VolumeCoverage;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.BackupRun.Status;
 import io.davit.crds.backup.Failure;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /** Builds and interprets the status of a BackupRun. */
 final class RunStatus {
 
+    private static final int MAX_LISTED_VOLUMES = 100;
+
     private RunStatus() {}
 
     static Status of(String progress) {
@@ -39,6 +43,7 @@ final class RunStatus {
                 null,
                 writer.totalBytes(),
                 writer.storedBytes(),
+                null,
                 null,
                 null,
                 null,
@@ -83,6 +88,10 @@ final class RunStatus {
         Optional<Verification> partial =
                 run.verification().filter(verification -> verification.unrestorableCount() > 0);
         DataSummary data = DataSummary.of(run);
+        List<String> covered = VolumeCoverage.coveredVolumes(run).stream()
+                .limit(MAX_LISTED_VOLUMES)
+                .map(DataPath::toString)
+                .toList();
         List<String> warnings = RunWarnings.read(run);
         return new Status(
                 progress,
@@ -104,6 +113,7 @@ final class RunStatus {
                 run.isPartial() ? MissingResources.read(run) : null,
                 zeroToNull(data.volumeCount()),
                 zeroToNull(data.omittedVolumes()),
+                covered.isEmpty() ? null : covered,
                 zeroToNull(RunWarnings.count(run)),
                 warnings.isEmpty() ? null : warnings,
                 null);

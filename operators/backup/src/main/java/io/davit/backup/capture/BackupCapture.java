@@ -161,6 +161,7 @@ public final class BackupCapture {
     }
 
     private static void reportDeselectedVolumes(VolumeSelector selector, ObjectNode metadata) {
+        VolumeCoverage.addCoveredToMetadata(metadata, selector.coveredVolumes());
         selector.locationVolumes()
                 .forEach(volume -> RunWarnings.addToMetadata(
                         metadata,

@@ -52,6 +52,7 @@ final class VolumeSelector {
     /** The PVCs that a source has excluded, which no other source's default overrides. */
     private final Set<DataPath> excludedVolumes = new HashSet<>();
 
+    private final Set<DataPath> coveredVolumes = new LinkedHashSet<>();
     private final Map<DataPath, DataPath> coveredByDefault = new LinkedHashMap<>();
 
     private final Map<DataPath, List<String>> claimNames = new HashMap<>();
@@ -141,6 +142,11 @@ final class VolumeSelector {
         return missingVolumes;
     }
 
+    /** Returns the PVCs that are left out because a dump covers them. */
+    Set<DataPath> coveredVolumes() {
+        return coveredVolumes;
+    }
+
     /** Returns the dumps that name no PVC, each with the only PVC of its pod, which is left out. */
     Map<DataPath, DataPath> coveredByDefault() {
         return coveredByDefault;
@@ -164,10 +170,12 @@ final class VolumeSelector {
     private void deselectCoveredVolumes(DumpCoverage coverage) {
         List<DataPath> candidates = coverage.candidates();
         if (coverage.named()) {
+            candidates.stream().filter(this::isDiscovered).forEach(coveredVolumes::add);
             candidates.forEach(this::deselect);
             claimNames.put(coverage.dump(), coverage.claimNames());
         } else if (candidates.size() == 1
                 && (isDiscovered(candidates.getFirst()) || coveredByDefault.containsValue(candidates.getFirst()))) {
+            coveredVolumes.add(candidates.getFirst());
             deselect(candidates.getFirst());
             coveredByDefault.put(coverage.dump(), candidates.getFirst());
             claimNames.put(coverage.dump(), coverage.claimNames());

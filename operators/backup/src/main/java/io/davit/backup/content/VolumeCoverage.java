@@ -28,6 +28,7 @@ public final class VolumeCoverage {
     private static final String COPIED_FIELD = "copiedVolumes";
     private static final String SKIPPED_FIELD = "skippedVolumes";
     private static final String UNUSABLE_FIELD = "unusableVolumes";
+    private static final String COVERED_FIELD = "coveredVolumes";
 
     private VolumeCoverage() {}
 
@@ -39,6 +40,15 @@ public final class VolumeCoverage {
     /** Records the PVCs that were skipped because they are pending or terminating. */
     public static void addUnusableToMetadata(ObjectNode metadata, Collection<DataPath> unusable) {
         unusable.forEach(path -> metadata.withArrayProperty(UNUSABLE_FIELD).add(path.toString()));
+    }
+
+    /** Records the PVCs whose files were left out because a dump covers them. */
+    public static void addCoveredToMetadata(ObjectNode metadata, Collection<DataPath> covered) {
+        covered.forEach(path -> metadata.withArrayProperty(COVERED_FIELD).add(path.toString()));
+    }
+
+    public static List<DataPath> coveredVolumes(Run run) {
+        return volumes(run, COVERED_FIELD).toList();
     }
 
     /** Makes a new run partial if one of its unusable PVCs used to have data, as when a GitOps tool has recreated it. */

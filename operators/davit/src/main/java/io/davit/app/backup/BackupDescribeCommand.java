@@ -2,7 +2,9 @@ package io.davit.app.backup;
 
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.TextTable;
+import io.davit.backup.content.DataPath;
 import io.davit.backup.content.RunWarnings;
+import io.davit.backup.content.VolumeCoverage;
 import io.davit.backup.inspection.RunSummary;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
@@ -60,6 +62,11 @@ final class BackupDescribeCommand implements Runnable {
                                 TextTable.formatSize(volume.bytes()),
                                 volume.snapshot(),
                                 volume.repository()));
+            }
+            List<DataPath> covered = VolumeCoverage.coveredVolumes(found);
+            if (!covered.isEmpty()) {
+                out.println("Volumes that a dump covers, whose files are left out:");
+                covered.forEach(volume -> out.println("  " + volume.qualifiedName()));
             }
             out.println("Contents:");
             try (RunReader reader = repository.openRun(found.id())) {
