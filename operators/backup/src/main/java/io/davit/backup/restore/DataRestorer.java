@@ -62,6 +62,7 @@ final class DataRestorer {
     private final SnapshotRestorer snapshotRestorer;
     private final DumpRestorer dumpRestorer;
     private final DumpMarks dumpMarks;
+    private final RejectedWorkloads rejected;
     private final RestoreStages stages;
     private final Holds holds;
     private final Advice advice;
@@ -127,6 +128,7 @@ final class DataRestorer {
         this.transferTracker = transferTracker;
         this.migration = migration;
         this.dryRun = restore.getSpec().dryRun();
+        this.rejected = new RejectedWorkloads(stages);
         this.holds = new Holds(stages, restoreFilter, objectPreparer);
         this.dumpMarks = new DumpMarks(api, restoreUid, restore.getMetadata().getUid() == null, restoreProgress::warn);
         this.data = data;
@@ -143,6 +145,7 @@ final class DataRestorer {
                 restore,
                 marks,
                 dumpMarks,
+                rejected,
                 () -> RunningClients.find(
                         clusterObjects,
                         stages.all().stream().map(PlannedAction::sourcePath).toList(),
@@ -172,6 +175,11 @@ final class DataRestorer {
                         path.name(),
                         dryRun ? Duration.ZERO : POD_WAIT_TIMEOUT)
                 : Optional.empty();
+    }
+
+    /** Records the latest attempt to restore an object, which a dump may depend on. */
+    void recordAttempt(ObjectWriter.Result result) {
+        rejected.record(result);
     }
 
     /** Records the dumps that new databases await, and takes over those that earlier restores have left. */
@@ -213,11 +221,14 @@ final class DataRestorer {
         }
     }
 
-    /** Returns the dumps of a stage that are still to come, and whose databases have their volumes. */
+    /** Returns the dumps of a stage that are still to come, and whose databases have their volumes and workloads. */
     List<DataPath> startableDumps(RestoreStage stage) {
         return dataOf(stage).stream()
                 .filter(dump -> !previouslyRestored.contains(dump.toString())
                         && databases.find(dump).orElseThrow().volumes().stream().noneMatch(incompletePaths::contains))
+                .filter(dump -> rejected.find(databases.find(dump).orElseThrow())
+                        .map(ObjectWriter.Result::retriable)
+                        .orElse(true))
                 .toList();
     }
 

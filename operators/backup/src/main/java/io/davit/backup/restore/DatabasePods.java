@@ -6,6 +6,7 @@ import io.davit.operator.client.ClusterClient;
 import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.util.Comparator;
@@ -49,7 +50,9 @@ public final class DatabasePods {
             if (ready.isPresent() || (selector == null && (expired || external))) {
                 return ready;
             }
-            String cause = pods.isEmpty() ? "it has no pod yet" : WorkloadReadiness.describe(pods.getFirst());
+            String cause = pods.isEmpty()
+                    ? explainMissingPod(api, database, namespace)
+                    : WorkloadReadiness.describe(pods.getFirst());
             if (expired) {
                 throw new BackupException(
                         "NoReadyPod",
@@ -61,6 +64,22 @@ public final class DatabasePods {
                 steps.accept("waiting for the database of %s: %s".formatted(database.dump(), cause));
             }
             ExecPods.sleepPollInterval();
+        }
+    }
+
+    private static String explainMissingPod(ClusterClient api, Database database, String namespace) {
+        try {
+            return Databases.liveWorkloads(api, namespace)
+                    .map(api::toTree)
+                    .filter(database::isRunBy)
+                    .findFirst()
+                    .map(workload -> WorkloadReadiness.findCreationFailure(api, workload)
+                            .map("its pod cannot be created: "::concat)
+                            .orElse("it has no pod yet"))
+                    .orElse("it has no pod, Deployment or StatefulSet yet");
+        } catch (KubernetesClientException e) {
+            // A CLI user may lack the permission to list workloads.
+            return "it has no pod yet";
         }
     }
 

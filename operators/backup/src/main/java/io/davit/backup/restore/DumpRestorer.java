@@ -59,6 +59,7 @@ final class DumpRestorer {
     private final Instant startTime;
     private final Advice advice;
     private final DumpMarks dumpMarks;
+    private final RejectedWorkloads rejected;
     private final Supplier<List<ObjectPath>> runningClients;
     private final Set<DataPath> createdDatabases = new HashSet<>();
 
@@ -69,11 +70,13 @@ final class DumpRestorer {
             Restore restore,
             VolumeMarks marks,
             DumpMarks dumpMarks,
+            RejectedWorkloads rejected,
             Supplier<List<ObjectPath>> runningClients,
             Databases databases,
             RestoreProgress progress) {
         this.advice = Advice.of(restore);
         this.dumpMarks = dumpMarks;
+        this.rejected = rejected;
         this.runningClients = runningClients;
         this.client = client;
         this.api = api;
@@ -138,10 +141,11 @@ final class DumpRestorer {
                 throw new IOException("its database cannot start without " + volume);
             }
         }
+        String namespace = filter.targetNamespace(dump.namespace());
+        requireWorkload(database, namespace);
         if (spec.dryRun()) {
             return new Result.Restored(overwrite ? "" : "only if its pod is created after the Restore");
         }
-        String namespace = filter.targetNamespace(dump.namespace());
         new AccessChecker(client).requireExecPermission(namespace);
         Optional<Pod> pod = DatabasePods.awaitReady(api, database, namespace, progress::beginStep);
         if (command.podSelector() == null) {
@@ -165,6 +169,16 @@ final class DumpRestorer {
             dumpMarks.record(filter.targetPath(dump), DumpMarks.State.Skipped);
         }
         return skipped(dump, existing.get());
+    }
+
+    private void requireWorkload(Database database, String namespace) throws IOException {
+        Optional<ObjectWriter.Result> rejection = rejected.find(database);
+        if (rejection.isPresent() && DatabasePods.list(api, database, namespace).isEmpty()) {
+            throw new IOException("its database cannot start, because %s was rejected (%s): fix that, and restore again"
+                    .formatted(
+                            rejection.get().planned().targetPath(),
+                            rejection.get().detail()));
+        }
     }
 
     private Result skipped(DataPath dump, String reason) {

@@ -176,6 +176,7 @@ final class RestoreExecutor {
                         CONCURRENCY, service -> Disruptions.retry(() -> restore(service, true))))
                 .forEach(all::add);
         for (Result result : all) {
+            dataRestorer.recordAttempt(result);
             if (canPostpone
                     && result.retriable()
                     && mayBecomeServed(result.planned().targetPath())) {

@@ -10,10 +10,14 @@ import io.davit.operator.client.ClusterClient;
 import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.EventList;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -96,12 +100,33 @@ public final class WorkloadReadiness {
                         && LabelSelectors.matches(labels, pod.getMetadata().getLabels()))
                 .findFirst()
                 .map(WorkloadReadiness::describe)
-                .or(() -> live.at("/status/conditions")
-                        .valueStream()
-                        .filter(each -> each.path("type").asText().equals("ReplicaFailure"))
-                        .map(each -> each.path("message").asText())
-                        .findFirst())
+                .or(() -> findCreationFailure(api, live))
                 .orElse("it has no pod");
+    }
+
+    /** Returns why a workload's pod was rejected. A StatefulSet and a DaemonSet report that only in Events. */
+    static Optional<String> findCreationFailure(ClusterClient api, JsonNode workload) {
+        return workload.at("/status/conditions")
+                .valueStream()
+                .filter(each -> each.path("type").asText().equals("ReplicaFailure"))
+                .map(each -> each.path("message").asText())
+                .findFirst()
+                .or(() -> findFailedCreateEvent(api, workload.path("metadata")));
+    }
+
+    private static Optional<String> findFailedCreateEvent(ClusterClient api, JsonNode metadata) {
+        String path = "/api/v1/namespaces/%s/events?fieldSelector=reason%%3DFailedCreate,involvedObject.uid%%3D%s"
+                .formatted(
+                        metadata.path("namespace").asText(),
+                        metadata.path("uid").asText());
+        try {
+            return api.read(path, EventList.class).getItems().stream()
+                    .max(Comparator.comparing(event -> Objects.toString(event.getLastTimestamp(), "")))
+                    .map(Event::getMessage);
+        } catch (KubernetesClientException e) {
+            // A CLI user may lack the permission to list Events.
+            return Optional.empty();
+        }
     }
 
     static String describe(Pod pod) {

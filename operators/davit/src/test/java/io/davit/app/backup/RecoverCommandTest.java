@@ -29,12 +29,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code davit backup recover} and {@code restore} from one cluster into another. Each test has its own namespace. */
 @Tag("slow")
@@ -117,10 +121,72 @@ class RecoverCommandTest {
 
         assertThat(statusOfRun("plain-1").progress()).isEqualTo("verified");
         assertThat(statusOfRun("plain-1").volumes()).isNull();
+        assertThat(statusOfRun("plain-1").coveredVolumes()).containsExactly("volumes/plain/db");
+        assertThat(statusOfRun("beside-1").coveredVolumes()).isNull();
         assertThat(statusOfRun("plain-1").warnings()).anyMatch(each -> each.contains("PVC plain/db are left out"));
         assertThat(cluster.rows("plain", "db")).containsExactly("old");
         assertThat(cluster.exec("beside", "db", "cat /data/rows /data/loaded").lines())
                 .containsExactly("old", "old");
+    }
+
+    @Test
+    void aDumpFailsWithTheCauseIfItsWorkloadIsRejectedAndTheNextRestoreLoadsIt() {
+        install(lost, "rejected", "db", "old");
+        lost.apply("rejected", deployment("shop", false));
+        lost.backUp("rejected", "1", "{namespaces: [rejected]}, " + dumpSource(true));
+        cluster.apply("rejected");
+        Runnable allow = cluster.deny(
+                "rejected",
+                "deployments, replicasets, pods",
+                "request.namespace == 'NS' && object.metadata.name.startsWith('db')",
+                deployment("db", true).replaceFirst("name: db,", "name: db, namespace: NS,"));
+
+        Restore.Status first = cluster.restore("rejected-1", "backup: rejected");
+
+        assertThat(first.changes())
+                .filteredOn(change -> change.object().equals("commands/rejected/rows"))
+                .singleElement()
+                .asString()
+                .contains("deployments.apps/rejected/db was rejected", "denied by the test", "restore again");
+        assertThat(cluster.replicas("rejected", "shop")).isZero();
+
+        allow.run();
+
+        assertThat(cluster.restore("rejected-2", "backup: rejected").failed()).isZero();
+        assertThat(cluster.rows("rejected", "db")).containsExactly("old");
+        assertThat(cluster.replicas("rejected", "shop")).isOne();
+        assertThat(statusOfRun("rejected-1").coveredVolumes()).containsExactly("volumes/rejected/db");
+        assertThat(statusOfRun("rejected-1").warnings()).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Deployment", "StatefulSet"})
+    void aRestoreSaysWhyThePodOfItsDatabaseIsRejectedAndGoesOnWhenItIsAdmitted(String kind) {
+        String namespace = "denied-" + kind.toLowerCase(Locale.ROOT);
+        lost.apply(namespace, pvc("db"), deployment("db", true).replace("Deployment", kind));
+        lost.write(namespace, "db", "old");
+        lost.backUp(namespace, "1", "{namespaces: [NS]}, " + dumpSource(true));
+        cluster.apply(namespace);
+        Runnable allow = cluster.deny(
+                namespace,
+                "pods",
+                "request.namespace == 'NS'",
+                "{apiVersion: v1, kind: Pod, metadata: {name: probe, namespace: NS}, spec: {containers: [{name: app, image: app}]}}");
+
+        var restore = CompletableFuture.supplyAsync(
+                () -> cluster.restore(namespace, "backup: " + namespace), Thread::startVirtualThread);
+
+        Await.atMost(TIMEOUT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(cluster.api
+                                .get(Restore.class, "default", namespace)
+                                .orElseThrow()
+                                .getStatus()
+                                .progress())
+                        .contains("its pod cannot be created", "denied by the test"));
+        allow.run();
+        assertThat(restore.join().failed()).isZero();
+        assertThat(cluster.rows(namespace, "db")).containsExactly("old");
     }
 
     @Test
