@@ -11,6 +11,7 @@ import io.davit.locations.health.LossDetector;
 import io.davit.locations.health.PersistentFailures;
 import io.davit.locations.health.SpecChanges;
 import io.davit.locations.retention.RunOwnership;
+import io.davit.locations.retention.Successors;
 import io.davit.locations.schedule.ScheduleDecision;
 import io.davit.locations.schedule.TimestampSuffix;
 import io.davit.operator.Desired;
@@ -100,6 +101,18 @@ public final class BackupController {
         return locationFailures.attempt(backup, () -> retentionTask.readContents(backup));
     }
 
+    /** Finds a takeover sooner than the next reading of the contents. Only a shared series costs a request. */
+    @External(keep = true, every = "1m", awaited = false)
+    Successors successors(Backup backup, LocationContents contents, Progress<Successors> background) {
+        try {
+            return contents.isShared()
+                    ? retentionTask.readSuccessors(backup, contents.successors().cluster())
+                    : Successors.NONE;
+        } catch (RuntimeException e) {
+            throw FailureCause.of(e).toRequeueException(backup);
+        }
+    }
+
     /** Applies retention. It is also applied after each run; this covers policy changes and days without runs. */
     @External(keep = true, every = "1h")
     void retention(Backup backup, Progress<Void> background) {
@@ -140,8 +153,14 @@ public final class BackupController {
 
     /** Stalls a Backup that does not protect its data. Its runs continue. */
     @Reported
-    Optional<Condition> health(Backup backup, List<BackupRun> runs, Optional<LocationContents> contents, Now now) {
+    Optional<Condition> health(
+            Backup backup,
+            List<BackupRun> runs,
+            Optional<LocationContents> contents,
+            Optional<Successors> successors,
+            Now now) {
         locationFailures.requireNone(backup);
+        successors.ifPresent(Successors::requireNone);
         storage(backup, contents).ifPresent(storage -> LossDetector.requireNoLostRuns(backup, storage));
         Instant changed = SpecChanges.lastChangeTime(
                 backup, backup.getStatus() == null ? null : backup.getStatus().specChangeTime(), now.instant());

@@ -7,6 +7,7 @@ import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.StorageStatus;
 import io.davit.locations.health.LossDetector;
 import io.davit.locations.retention.RunOwnership.ForeignRunsNotice;
+import io.davit.locations.retention.Successors;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
@@ -33,10 +34,11 @@ record LocationContents(
         @Nullable StorageStatus storage,
         @Nullable Instant lastVerifiedTime,
         List<Backup.VolumeStatus> volumes,
-        ForeignRunsNotice foreignRuns) {
+        ForeignRunsNotice foreignRuns,
+        Successors successors) {
 
     static final LocationContents UNKNOWN =
-            new LocationContents(Instant.EPOCH, null, null, List.of(), ForeignRunsNotice.NONE);
+            new LocationContents(Instant.EPOCH, null, null, List.of(), ForeignRunsNotice.NONE, Successors.NONE);
 
     static LocationContents read(Backup backup, Repository repository, InstantSource clock) {
         Instant now = clock.instant();
@@ -54,11 +56,17 @@ record LocationContents(
                                 .filter(run -> run.verification().isPresent())
                                 .toList(),
                         now),
-                ForeignRunsNotice.NONE);
+                ForeignRunsNotice.NONE,
+                Successors.NONE);
     }
 
-    LocationContents withForeignRuns(ForeignRunsNotice notice) {
-        return new LocationContents(time, storage, lastVerifiedTime, volumes, notice);
+    LocationContents withOtherClusters(ForeignRunsNotice notice, Successors takenOverBy) {
+        return new LocationContents(time, storage, lastVerifiedTime, volumes, notice, takenOverBy);
+    }
+
+    /** Returns whether another cluster is known to use the same series. */
+    boolean isShared() {
+        return foreignRuns.runs() > 0 || !successors.ids().isEmpty();
     }
 
     /** Returns the contents that a status records, which stand until the location has been read again. */
@@ -68,7 +76,8 @@ record LocationContents(
                 status.storage(),
                 status.lastVerifiedTime(),
                 Objects.requireNonNullElse(status.volumes(), List.of()),
-                ForeignRunsNotice.NONE);
+                ForeignRunsNotice.NONE,
+                Successors.NONE);
     }
 
     private static List<Backup.VolumeStatus> describeVolumes(List<Run> runs, Instant now) {

@@ -13,6 +13,8 @@ import io.davit.locations.location.KnownRuns;
 import io.davit.locations.location.LocationResolver;
 import io.davit.locations.retention.RetentionPolicy;
 import io.davit.locations.retention.RunOwnership;
+import io.davit.locations.retention.Successors;
+import io.davit.locations.retention.TakeoverLog;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
@@ -98,7 +100,11 @@ final class RetentionTask {
                 LocationContents contents = LocationContents.read(backup, repository, clock);
                 // After the reading, because no run that it has counted is checked again.
                 RunOwnership ownership = readOwnership(backup, repository, repository.runs(series));
-                return repository.isReadOnly() ? contents : contents.withForeignRuns(ownership.foreignRunsNotice());
+                return repository.isReadOnly()
+                        ? contents
+                        : contents.withOtherClusters(
+                                ownership.foreignRunsNotice(),
+                                new TakeoverLog(repository, series).successorsOf(ownership.cluster()));
             });
         }
     }
@@ -120,7 +126,15 @@ final class RetentionTask {
                         objects,
                         backup.getStatus() == null ? null : backup.getStatus().storage(),
                         repository),
-                backup.getSpec().takeover());
+                backup.getSpec().takeover(),
+                new TakeoverLog(repository, Cache.metaNamespaceKeyFunc(backup)));
+    }
+
+    /** Reads which clusters let the runs of this one expire. It is much cheaper than {@link #readContents}. */
+    Successors readSuccessors(Backup backup, String cluster) {
+        try (Repository repository = locationResolver.open(backup)) {
+            return new TakeoverLog(repository, Cache.metaNamespaceKeyFunc(backup)).successorsOf(cluster);
+        }
     }
 
     /** Reads the share of the Backup's volume data that is due. Runs that need a corrupt file are no longer verified. */

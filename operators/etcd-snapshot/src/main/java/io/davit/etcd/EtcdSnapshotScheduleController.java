@@ -221,6 +221,7 @@ public final class EtcdSnapshotScheduleController {
     Optional<Condition> health(
             EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Optional<Contents> contents, Now now) {
         locationFailures.requireNone(schedule);
+        contents.ifPresent(each -> each.successors().requireNone());
         storage(schedule, contents).ifPresent(storage -> LossDetector.requireNoLostRuns(schedule, storage));
         Instant changed = Objects.requireNonNullElse(specChangeTime(schedule, now), Instant.MIN);
         lastFailure(schedule, snapshots)

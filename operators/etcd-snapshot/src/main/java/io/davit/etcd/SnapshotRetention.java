@@ -16,6 +16,8 @@ import io.davit.locations.location.KnownRuns;
 import io.davit.locations.location.LocationResolver;
 import io.davit.locations.retention.RetentionPolicy;
 import io.davit.locations.retention.RunOwnership;
+import io.davit.locations.retention.Successors;
+import io.davit.locations.retention.TakeoverLog;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
@@ -122,7 +124,8 @@ final class SnapshotRetention {
                                 ? null
                                 : schedule.getStatus().storage(),
                         repository),
-                schedule.getSpec().takeover());
+                schedule.getSpec().takeover(),
+                new TakeoverLog(repository, series));
     }
 
     /**
@@ -136,7 +139,8 @@ final class SnapshotRetention {
             StorageStatus storage,
             @Nullable Instant lastVerifiedTime,
             @Nullable String storeWarning,
-            RunOwnership.ForeignRunsNotice foreignRuns) {}
+            RunOwnership.ForeignRunsNotice foreignRuns,
+            Successors successors) {}
 
     Contents readContents(EtcdSnapshotSchedule schedule) {
         String namespace = schedule.getMetadata().getNamespace();
@@ -163,7 +167,10 @@ final class SnapshotRetention {
                             .findFirst()
                             .map(StoreChange::warning)
                             .orElse(null),
-                    repository.isReadOnly() ? RunOwnership.ForeignRunsNotice.NONE : ownership.foreignRunsNotice());
+                    repository.isReadOnly() ? RunOwnership.ForeignRunsNotice.NONE : ownership.foreignRunsNotice(),
+                    repository.isReadOnly()
+                            ? Successors.NONE
+                            : new TakeoverLog(repository, series).successorsOf(ownership.cluster()));
         }
     }
 

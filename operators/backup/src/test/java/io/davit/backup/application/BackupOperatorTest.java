@@ -10,6 +10,7 @@ import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.backup.Restore;
+import io.davit.locations.retention.TakeoverLog;
 import io.davit.model.json.Json;
 import io.davit.operator.client.StandardStatus;
 import io.davit.operator.runtime.Operators;
@@ -266,6 +267,41 @@ class BackupOperatorTest {
                             PatchContext.of(PatchType.JSON_MERGE),
                             "{\"spec\": {\"takeover\": {\"by\": \"%s\", \"from\": [\"%s\"]}}}".formatted(newId, id));
             Await.atMost(Duration.ofMinutes(1)).until(stored::get, List.of("wednesday")::equals);
+            assertThat(new TakeoverLog(repository, series).successorsOf(id).ids())
+                    .containsExactly(newId);
+        }
+    }
+
+    @Test
+    void isStalledWhileAnotherClusterLetsItsRunsExpire(TestCluster cluster) throws IOException {
+        Backup backup = cluster.apply(backupYaml("cloned", "retention: 5"));
+        String series = cluster.namespace() + "/cloned";
+        cluster.awaitReady(cluster.apply(backupRunYaml("monday", "cloned")));
+        try (Repository repository = Repository.openExisting(
+                new FileBlobStore(folder.resolve("backups/own")),
+                KeyEncryptionKey.of(Files.readAllBytes(folder.resolve("key"))),
+                clock::now)) {
+            String id = repository.runs(series).getFirst().cluster().orElseThrow();
+            RunFixtures.writeVerifiedRun(repository, "other", series, "theirs");
+            cluster.awaitReady(cluster.apply(backupRunYaml("tuesday", "cloned")));
+            cluster.await(
+                    Backup.class,
+                    "cloned",
+                    each -> condition(each, "ForeignRuns").isPresent());
+            cluster.awaitIdle();
+            cluster.awaitReady(backup);
+            TakeoverLog log = new TakeoverLog(repository, series);
+
+            log.declare("other", List.of(id));
+            cluster.advance(Duration.ofMinutes(1));
+
+            assertThat(cluster.awaitReason(backup, "TakenOver").getMessage())
+                    .contains("{by: %s, from: [other]}".formatted(id));
+
+            log.declare("other", List.of());
+            cluster.advance(Duration.ofMinutes(1));
+
+            cluster.awaitReady(backup);
         }
     }
 

@@ -23,16 +23,28 @@ public record RunOwnership(String cluster, List<Run> ownedRuns, List<Run> foreig
     /** The placeholder for runs that record no cluster. */
     private static final String UNKNOWN_CLUSTER = "unknown";
 
-    /** Divides the runs after checking them for a second writer, which makes all earlier runs foreign. */
+    /**
+     * Divides the runs after checking them for a second writer, which makes all earlier runs foreign. It first declares
+     * the takeover to the other clusters.
+     */
     public static RunOwnership read(
-            ClusterIdentity identity, List<Run> runs, KnownRuns known, @Nullable Takeover takeover) {
-        return of(runs, identity.identify(runs, known).cluster(), takeover, known::hasObject);
+            ClusterIdentity identity, List<Run> runs, KnownRuns known, @Nullable Takeover takeover, TakeoverLog log) {
+        String cluster = identity.identify(runs, known).cluster();
+        return of(
+                runs,
+                cluster,
+                new Takeover(cluster, log.declare(cluster, takenOverBy(cluster, takeover))),
+                known::hasObject);
+    }
+
+    private static List<String> takenOverBy(String cluster, @Nullable Takeover takeover) {
+        return takeover != null && takeover.by().equals(cluster) ? takeover.from() : List.of();
     }
 
     /** @param hasObject whether the object that wrote a run is in this cluster: the only proof for a run that records no cluster, and none in a cluster that was restored from a snapshot */
     public static RunOwnership of(
             List<Run> runs, String cluster, @Nullable Takeover takeover, Predicate<Run> hasObject) {
-        List<String> takenOver = takeover != null && takeover.by().equals(cluster) ? takeover.from() : List.of();
+        List<String> takenOver = takenOverBy(cluster, takeover);
         Map<Boolean, List<Run>> parts = runs.stream()
                 .collect(Collectors.partitioningBy(run -> takenOver.contains(clusterIdOf(run))
                         || run.cluster()
