@@ -33,8 +33,8 @@ class ReplicasTest {
     private static ApiServer server;
     private static KubernetesClient client;
     private static final NamespaceScope SCOPE = NamespaceScope.of(Set.of(), List.of("default"));
-    private static final List<WebhookEntry> FAIL_OPEN_ENTRIES =
-            List.of(entry("pages.pods.core", FailurePolicy.Ignore), WebhookEntries.probeEntry("default-pages", "default"));
+    private static final List<WebhookEntry> FAIL_OPEN_ENTRIES = List.of(
+            entry("pages.pods.core", FailurePolicy.Ignore), WebhookEntries.probeEntry("default-pages", "default"));
     private static final List<WebhookEntry> MIXED_ENTRIES =
             List.of(entry("open.pods.core", FailurePolicy.Ignore), entry("closed.pods.core", FailurePolicy.Fail));
 

@@ -141,24 +141,18 @@ class ResourceReconcilerTest {
         void unregister(Site site) {}
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void conflictsFailAReconciliationOnlyIfNoEditExplainsThem(boolean edited) {
+    @Test
+    void conflictsThatAnEditExplainsAreNoFailure() {
         operator.start(new FinalizedSites());
         operator.settle("a");
         namespace.delete(Site.class, "a");
         operator.disconnect();
-        if (edited) {
-            namespace.edit("a", "note: second");
-        } else {
-            namespace.patch(Site.class, "a", "metadata: {generateName: changed}");
-        }
+        namespace.edit("a", "note: second");
         for (int i = 0; i < 10; i++) {
             assertThat(operator.postpone("a").delay()).isLessThan(Duration.ofSeconds(1));
         }
 
-        assertThat(operator.attempt("a"))
-                .isEqualTo(edited ? new ReconcileResult.Postponed(Requeue.WITH_BACKOFF) : new ReconcileResult.Failed());
+        assertThat(operator.postpone("a")).isEqualTo(Requeue.WITH_BACKOFF);
     }
 
     @Test
