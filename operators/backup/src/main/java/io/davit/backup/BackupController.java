@@ -14,6 +14,7 @@ import io.davit.locations.retention.RunOwnership;
 import io.davit.locations.retention.Successors;
 import io.davit.locations.schedule.ScheduleDecision;
 import io.davit.locations.schedule.TimestampSuffix;
+import io.davit.operator.Derived;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
 import io.davit.operator.Now;
@@ -27,6 +28,7 @@ import io.davit.operator.Stalled;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -101,9 +103,17 @@ public final class BackupController {
         return locationFailures.attempt(backup, () -> retentionTask.readContents(backup));
     }
 
-    /** Finds a takeover sooner than the next reading of the contents. Only a shared series costs a request. */
-    @External(keep = true, every = "1m", awaited = false)
-    Successors successors(Backup backup, LocationContents contents, Progress<Successors> background) {
+    /** Changes every minute while another cluster uses the series, and so may take it over. */
+    @Derived
+    Instant takeoverCheck(Backup backup, LocationContents contents, Now now) {
+        Instant next = now.instant().truncatedTo(ChronoUnit.MINUTES).plus(1, ChronoUnit.MINUTES);
+        return contents.isShared() && !now.reached(next) ? next : Instant.EPOCH;
+    }
+
+    /** Finds a takeover sooner than the next reading of the contents. */
+    @External(keep = true, every = "1d", awaited = false)
+    Successors successors(
+            Backup backup, LocationContents contents, Instant takeoverCheck, Progress<Successors> background) {
         try {
             return contents.isShared()
                     ? retentionTask.readSuccessors(backup, contents.successors().cluster())
