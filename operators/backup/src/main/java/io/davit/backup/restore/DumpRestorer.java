@@ -174,10 +174,12 @@ final class DumpRestorer {
     private void requireWorkload(Database database, String namespace) throws IOException {
         Optional<ObjectWriter.Result> rejection = rejected.find(database);
         if (rejection.isPresent() && DatabasePods.list(api, database, namespace).isEmpty()) {
-            throw new IOException("its database cannot start, because %s was rejected (%s): fix that, and restore again"
-                    .formatted(
-                            rejection.get().planned().targetPath(),
-                            rejection.get().detail()));
+            throw new IOException(
+                    "its database cannot start, because %s was rejected (%s): fix that, and restore again. If its volume has no data to keep, also %s"
+                            .formatted(
+                                    rejection.get().planned().targetPath(),
+                                    rejection.get().detail(),
+                                    advice.toOverwrite(database.dump())));
         }
     }
 

@@ -141,18 +141,22 @@ class RecoverCommandTest {
                 "request.namespace == 'NS' && object.metadata.name.startsWith('db')",
                 deployment("db", true).replaceFirst("name: db,", "name: db, namespace: NS,"));
 
+        String overwrite = "conflictPolicies: {commands/rejected/rows: Update}";
+
         Restore.Status first = cluster.restore("rejected-1", "backup: rejected");
 
         assertThat(first.changes())
                 .filteredOn(change -> change.object().equals("commands/rejected/rows"))
                 .singleElement()
                 .asString()
-                .contains("deployments.apps/rejected/db was rejected", "denied by the test", "restore again");
+                .contains("deployments.apps/rejected/db was rejected", "denied by the test", overwrite);
         assertThat(cluster.replicas("rejected", "shop")).isZero();
 
         allow.run();
 
-        assertThat(cluster.restore("rejected-2", "backup: rejected").failed()).isZero();
+        assertThat(cluster.restore("rejected-2", "backup: rejected, " + overwrite)
+                        .failed())
+                .isZero();
         assertThat(cluster.rows("rejected", "db")).containsExactly("old");
         assertThat(cluster.replicas("rejected", "shop")).isOne();
         assertThat(statusOfRun("rejected-1").coveredVolumes()).containsExactly("volumes/rejected/db");
