@@ -54,6 +54,7 @@ record ApplicationOperators(
     @Override
     public boolean isIdle() {
         return operators.isIdle()
+                && (createdNamespaces == null || (createdNamespaces.isIdle() && operators.isIdle()))
                 && cluster.isIdle()
                 && targets.isIdle()
                 && (!verifiesCaches || (cachesMatchServer() && operators.isIdle()));

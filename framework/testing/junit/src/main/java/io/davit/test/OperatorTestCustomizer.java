@@ -103,6 +103,7 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators, List
         beans.registerBeanDefinition(
                 "davitTestApplication", new RootBeanDefinition(MergedContextConfiguration.class, () -> configuration));
         registerPermissions(namespace, context.getBeanFactory(), beans);
+        registerCreatedNamespaces(context.getBeanFactory(), beans);
         beans.registerBeanDefinition(
                 "davitTestRun",
                 new RootBeanDefinition(
@@ -132,6 +133,18 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators, List
                 new RootBeanDefinition(
                         TestCluster.class,
                         () -> context.getBean(DelegatingTestCluster.class).createProxy()));
+    }
+
+    private static void registerCreatedNamespaces(
+            ConfigurableListableBeanFactory application, BeanDefinitionRegistry beans) {
+        CreatedNamespaces namespaces = new CreatedNamespaces(application);
+        RootBeanDefinition definition = new RootBeanDefinition(CreatedNamespaces.class, () -> namespaces);
+        definition.setDependsOn("davitOperators"); // so that it stops first, and does not start them again
+        beans.registerBeanDefinition("davitTestCreatedNamespaces", definition);
+        beans.registerBeanDefinition(
+                "davitTestNamespaceObserver",
+                new RootBeanDefinition(
+                        Interceptor.class, () -> new NamespaceCreationInterceptor(namespaces::onCreatedByApplication)));
     }
 
     /** Registers the operators' service account and the recorder of its requests. */
@@ -169,7 +182,7 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators, List
     }
 
     private TestRun createTestRun(SharedCluster cluster, ConfigurableListableBeanFactory beans) {
-        AppliedObjects appliedObjects = new AppliedObjects();
+
         return new TestRun(
                 testClass,
                 new GenericResourceClient(
@@ -183,12 +196,12 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators, List
                         cluster,
                         beans.getBean(TestedPermissions.class),
                         !(cluster instanceof EmbeddedCluster),
-                        new CreatedNamespaces(beans, appliedObjects),
+                        beans.getBean(CreatedNamespaces.class),
                         cluster instanceof EmbeddedCluster embedded
                                 ? Optional.of(new LoadedObjects(embedded, beans))
                                 : Optional.empty(),
                         beans.getBean(TestTargets.class)),
-                appliedObjects,
+                new AppliedObjects(),
                 new Invariants());
     }
 }

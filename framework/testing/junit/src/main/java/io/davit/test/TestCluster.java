@@ -122,7 +122,8 @@ public interface TestCluster {
 
     /**
      * Returns a view of the same cluster with another default namespace. If the test has created that namespace with
-     * {@link #apply}, the operators restart and serve it when the test applies the first of their resources there.
+     * {@link #apply}, the operators restart and serve it when the test applies the first of their resources there. They
+     * do the same for a namespace that they have created themselves, whoever creates that resource.
      */
     TestCluster in(String namespace);
 
