@@ -38,6 +38,12 @@ public @interface RbacRule {
      */
     boolean allNamespaces() default false;
 
+    /**
+     * Whether the permission applies in the targets instead of the resources' cluster, for a bean that reads there with {@code
+     * TargetClients}. It can only have the verbs get, list and watch, for namespaced resources.
+     */
+    boolean inTargets() default false;
+
     /** The container annotation for repeated rules. */
     @Documented
     @Target(ElementType.TYPE)

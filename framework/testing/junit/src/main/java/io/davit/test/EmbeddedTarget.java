@@ -7,6 +7,7 @@ import io.davit.operator.runtime.apply.Location;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.connection.LocalClientFactory;
 import io.davit.operator.runtime.reconcile.placement.Target;
+import io.davit.rbac.Action;
 import io.davit.test.fault.ApiServer;
 import io.davit.test.fault.Outage;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -14,12 +15,14 @@ import io.fabric8.kubernetes.client.Config;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** One target of a test class: a cluster in this JVM, and the operators' account in it. */
 final class EmbeddedTarget implements AutoCloseable {
 
     private static final String ACCOUNT = "operators";
+    private static final Set<String> READ_VERBS = Set.of("get", "list", "watch");
     private static final Duration MAX_RECONNECT_TIME = Duration.ofSeconds(15);
 
     private final Location.InTarget location;
@@ -106,7 +109,14 @@ final class EmbeddedTarget implements AutoCloseable {
     Stream<String> describeDeniedRequests() {
         return requests.drainDenied().stream()
                 .map(action -> "the rules for targets do not let the operators %s %s in the target %s"
-                        .formatted(action.verb(), (action.resource() + " " + action.name()).strip(), name()));
+                                .formatted(action.verb(), (resourceOf(action) + " " + action.name()).strip(), name())
+                        + (READ_VERBS.contains(action.verb())
+                                ? "; declare what the application reads with @RbacRule(inTargets = true, …)"
+                                : ""));
+    }
+
+    private static String resourceOf(Action.OnResource action) {
+        return action.subresource().isEmpty() ? action.resource() : action.resource() + "/" + action.subresource();
     }
 
     @Override

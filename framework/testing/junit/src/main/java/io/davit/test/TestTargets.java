@@ -36,8 +36,8 @@ record TestTargets(List<EmbeddedTarget> all) implements TargetSource, AutoClosea
         if (plans.isEmpty()) {
             return NONE;
         }
-        List<Permission> permissions = RbacGenerator.generateForTargets(
-                plans.stream().map(OperatorPlan::type).toList());
+        List<Permission> permissions =
+                RbacGenerator.generateForTargets(OperatorKinds.of(beans).beanClasses());
         Collection<Class<?>> kinds = plans.stream()
                 .flatMap(TestTargets::typedKindsInTargets)
                 .distinct()

@@ -48,6 +48,8 @@ final class DeclaredPermissions {
             "volumeattachments",
             "volumeattributesclasses");
 
+    private static final Set<String> READ_VERBS = Set.of("get", "list", "watch");
+
     private static final String RBAC_RULE_REASON_SUFFIX = ", @RbacRule";
 
     private DeclaredPermissions() {}
@@ -57,13 +59,31 @@ final class DeclaredPermissions {
         return reason.endsWith(RBAC_RULE_REASON_SUFFIX);
     }
 
+    /** Returns the rules for the cluster of the resources. */
     static Stream<Permission> read(Class<?> type) {
+        return read(type, false);
+    }
+
+    static List<Permission> readForTargets(Class<?> type) {
+        List<Permission> permissions = read(type, true).toList();
+        for (Permission each : permissions) {
+            if (each.scope() != PermissionScope.WATCHED || !READ_VERBS.containsAll(each.verbs())) {
+                throw new IllegalArgumentException(
+                        "%s: the @RbacRule for %s has inTargets = true, so it can only get, list and watch in a resource's namespace"
+                                .formatted(type.getSimpleName(), each.resource()));
+            }
+        }
+        return permissions;
+    }
+
+    private static Stream<Permission> read(Class<?> type, boolean inTargets) {
         RbacRule[] rules = type.getAnnotationsByType(RbacRule.class);
         if (Arrays.toString(rules).contains("${")) {
             throw new IllegalArgumentException(type.getSimpleName()
                     + ": @RbacRule cannot have placeholders, because the build generates the roles");
         }
         return Arrays.stream(rules)
+                .filter(rule -> rule.inTargets() == inTargets)
                 .flatMap(rule -> Arrays.stream(rule.apiGroups())
                         .flatMap(group -> Arrays.stream(rule.resources())
                                 .map(resource -> new Permission(

@@ -116,7 +116,7 @@ final class OperatorPermissions {
         }
     }
 
-    /** Methods have no client for a target, so only these verbs of an {@code @RbacRule} can be needed there. */
+    /** Of the rules for the resources' cluster, only these verbs can be needed in a target too. */
     private void addEscalationRules() {
         if (steps(Role.DESIRED)
                 .flatMap(step -> step.kinds().stream())

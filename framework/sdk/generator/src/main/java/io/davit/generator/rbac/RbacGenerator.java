@@ -33,14 +33,20 @@ public final class RbacGenerator {
         return merge(unmergedRules(classes, warnings));
     }
 
-    /** Returns the rules that the operators need in each target, merged; none if no operator has a target. */
+    /** Returns the rules that the application needs in each target, merged; none if no operator has a target. */
     public static List<Permission> generateForTargets(Collection<? extends Class<?>> classes) {
-        return merge(classes.stream()
+        List<Permission> inferred = classes.stream()
                 .filter(type -> type.isAnnotationPresent(Operator.class))
                 .map(OperatorPlan::of)
                 .filter(OperatorPlan::hasTargets)
                 .flatMap(OperatorPermissions::inferForTargets)
-                .toList());
+                .toList();
+        List<Permission> declared = classes.stream()
+                .flatMap(type -> DeclaredPermissions.readForTargets(type).stream())
+                .toList();
+        return inferred.isEmpty()
+                ? List.of()
+                : merge(Stream.concat(inferred.stream(), declared.stream()).toList());
     }
 
     /** Returns the rules unmerged, each with a single reason. */

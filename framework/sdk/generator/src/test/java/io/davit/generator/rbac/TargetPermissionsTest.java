@@ -1,6 +1,7 @@
 package io.davit.generator.rbac;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.davit.generator.Samples;
 import io.davit.generator.samples.remote.RemotePages;
@@ -49,6 +50,35 @@ class TargetPermissionsTest {
                                 each.names().isEmpty() ? "" : each.names(),
                                 String.join(",", each.verbs())))
                 .toList();
+    }
+
+    @RbacRule(resources = "pods/log", verbs = "get", inTargets = true)
+    static class Logs {}
+
+    @RbacRule(
+            resources = "pods",
+            verbs = {"get", "delete"},
+            inTargets = true)
+    static class Restarts {}
+
+    @RbacRule(resources = "nodes", verbs = "get", inTargets = true)
+    static class Nodes {}
+
+    @Test
+    void grantsADeclaredReadOnlyInTargets() {
+        assertThat(describe(RbacGenerator.generateForTargets(List.of(RemotePages.class, Logs.class))))
+                .contains("WATCHED pods/log get");
+        assertThat(RbacGenerator.generate(List.of(Logs.class), warning -> {})).isEmpty();
+    }
+
+    @Test
+    void rejectsADeclaredRuleThatNoClientCanUseInATarget() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> RbacGenerator.generateForTargets(List.of(RemotePages.class, Restarts.class)))
+                .withMessageContaining("Restarts: the @RbacRule for pods");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> RbacGenerator.generateForTargets(List.of(RemotePages.class, Nodes.class)))
+                .withMessageContaining("Nodes: the @RbacRule for nodes");
     }
 
     @Test

@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.client.impl.BaseClient;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.concurrent.Executor;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.springframework.aop.framework.ProxyFactory;
 
 /**
  * Derives clients that have one additional interceptor. They share the original's connections, threads and lifecycle,
@@ -27,6 +29,16 @@ public final class ClientVariant {
                 .addOrReplaceInterceptor(name, interceptor)
                 .build();
         return derive(base, http, base.getKubernetesSerialization());
+    }
+
+    /** Like {@link #derive(KubernetesClient, String, Interceptor)}, for an application, which may close the result without effect. */
+    public static KubernetesClient borrow(KubernetesClient client, String name, Interceptor interceptor) {
+        BaseClient base = derive(client, name, interceptor).adapt(BaseClient.class);
+        ProxyFactory http = new ProxyFactory(HttpClient.class, (MethodInterceptor)
+                call -> call.getMethod().getName().equals("close") ? null : call.proceed());
+        http.setTarget(base.getHttpClient());
+        return derive(
+                base, (HttpClient) http.getProxy(HttpClient.class.getClassLoader()), base.getKubernetesSerialization());
     }
 
     public static KubernetesClient derive(KubernetesClient client, KubernetesSerialization serialization) {

@@ -11,6 +11,7 @@ import io.davit.operator.HomeCluster;
 import io.davit.operator.Operator;
 import io.davit.operator.ReconcileTrigger;
 import io.davit.operator.client.ResourceController;
+import io.davit.operator.client.TargetClients;
 import io.davit.operator.controller.Controller;
 import io.davit.operator.josdk.ConfigurationServiceCustomizer;
 import io.davit.operator.josdk.ControllerConfigurationCustomizer;
@@ -253,6 +254,12 @@ public final class OperatorAutoConfiguration {
     @ConditionalOnMissingBean
     ReconcileTrigger davitOperatorReconcileTrigger(ObjectProvider<Operators> operators) {
         return new OperatorsTrigger(operators::getObject);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    TargetClients davitTargetClients(ObjectProvider<Operators> operators) {
+        return new OperatorsTargetClients(operators::getObject);
     }
 
     @Bean

@@ -11,6 +11,7 @@ import io.davit.operator.runtime.reconcile.placement.ClusterObjects;
 import io.davit.operator.runtime.reconcile.placement.Placements;
 import io.davit.operator.runtime.reconcile.placement.TargetConnections;
 import io.davit.operator.runtime.reconcile.placement.TargetInventory;
+import io.davit.operator.runtime.reconcile.placement.TargetReads;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
@@ -71,6 +72,10 @@ public final class RunningOperator implements AutoCloseable {
 
     public TargetConnections targets() {
         return placements.connections();
+    }
+
+    public TargetReads targetReads() {
+        return new TargetReads(placements);
     }
 
     public BackgroundWork calls() {

@@ -113,6 +113,15 @@ final class MappedNamespaces {
         return Map.of();
     }
 
+    /** Returns whether the operator has provably let a resource use its namespace, which a placement alone does not show. */
+    boolean wasAcquiredBy(HasMetadata resource) {
+        return hasObjects(resource)
+                || (appliesTo(resource)
+                        && findClaim(resource)
+                                .filter(claim -> hasProof(claim, resource))
+                                .isPresent());
+    }
+
     private boolean appliesTo(HasMetadata resource) {
         return used && metadata.location().contains(new Key(namespaceOf(resource), ""));
     }

@@ -127,6 +127,10 @@ final class TargetSession implements RequestSupervisor, AutoCloseable {
         return location;
     }
 
+    KubernetesClient client() {
+        return client;
+    }
+
     ClusterObjects objects() {
         return objects;
     }
