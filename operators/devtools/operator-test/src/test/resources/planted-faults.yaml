@@ -328,6 +328,30 @@
   file: reconcile/placement/TargetConnection
   correct: "platform.nanoTime() - probedAt >= PROBE_INTERVAL.toNanos()"
   faulty: "false"
+- name: move-deletes-before-ready
+  file: reconcile/placement/Moves
+  correct: "if (!ready) {"
+  faulty: "if (false) {"
+- name: move-needs-no-confirmation
+  file: reconcile/placement/TargetSelection
+  correct: "if (!confirmations.allowsMove(step, former, wanted)) {"
+  faulty: "if (false) {"
+- name: confirmation-counts-twice
+  file: reconcile/placement/Confirmations
+  correct: "getUid() + \" \" + moves"
+  faulty: "getUid()"
+- name: second-copy-goes-unnoticed
+  file: reconcile/placement/TargetSelection
+  correct: "&& !other.equals(current)"
+  faulty: "&& other.equals(current)"
+- name: restored-resource-has-no-proof
+  file: apply/TargetOwnershipMetadata
+  correct: "return recorded == null || isCopy(operatorName, resource)"
+  faulty: "return true"
+- name: proof-is-valid-in-any-installation
+  file: apply/TargetOwnershipMetadata
+  correct: "installation, object.toString()"
+  faulty: "object.toString()"
 - name: unknown-passes-for-none
   file: reconcile/step/OptionalInputs
   correct: "(mayReturnNone(source) || hasLostResult(source, scope))"

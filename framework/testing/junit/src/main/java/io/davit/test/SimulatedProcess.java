@@ -3,7 +3,6 @@ package io.davit.test;
 import io.davit.model.internal.ApiTransport;
 import io.davit.operator.HomeCluster;
 import io.davit.operator.runtime.Operators;
-import io.davit.operator.runtime.apply.Location;
 import io.davit.operator.runtime.cluster.ControllerTokens;
 import io.davit.operator.runtime.cluster.JosdkCustomizers;
 import io.davit.operator.runtime.cluster.OperatorBeans;
@@ -17,12 +16,12 @@ import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.reconcile.ObjectSettings;
 import io.davit.operator.runtime.reconcile.placement.Target;
-import io.davit.test.fault.FailingTarget;
 import io.davit.test.fault.FaultInjector;
 import io.davit.test.fault.FaultPlan;
 import io.davit.test.fault.ForbiddenNamespaces;
 import io.davit.test.fault.HttpEndpoint;
 import io.davit.test.fault.LeaseOutage;
+import io.davit.test.fault.RenamedNamespace;
 import io.davit.test.fault.RunObserver;
 import io.davit.test.lifecycle.Testbed;
 import io.davit.test.simulation.SimulatedNetwork;
@@ -41,7 +40,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -127,7 +125,35 @@ final class SimulatedProcess implements AutoCloseable {
     }
 
     /** Starts one operator, with a Lease and several workers. */
-    void start(Testbed.Program program, Set<String> namespaces, FailingTarget target) {
+    void start(Testbed.Program program, Set<String> namespaces, SimulatedTargets targets) {
+        Settings.Lease lease = new Settings.Lease(
+                namespace,
+                LEASE_NAME,
+                simulation.randomUuid(),
+                LEASE_TIMES,
+                program.sharded() ? Settings.LeaseUse.SHARDING : Settings.LeaseUse.ELECTION);
+        start(program, namespaces, targets, "simulation", Optional.of(lease), clients);
+    }
+
+    /** Starts the only replica of the second installation. */
+    void startSecondInstallation(Testbed.Program program, SimulatedTargets targets) {
+        HttpClients home = clientsOf(new RenamedNamespace(faults, Testbed.NAMESAKE_NAMESPACE, namespace));
+        start(
+                program,
+                new TreeSet<>(List.of(namespace, Testbed.STAGING_NAMESPACE)),
+                targets,
+                Testbed.SECOND_INSTALLATION,
+                Optional.empty(),
+                home);
+    }
+
+    private void start(
+            Testbed.Program program,
+            Set<String> namespaces,
+            SimulatedTargets targets,
+            String installation,
+            Optional<Settings.Lease> lease,
+            HttpClients home) {
         Config config =
                 new ConfigBuilder(application.config()).withNamespace(namespace).build();
         Settings settings = new Settings(
@@ -138,24 +164,15 @@ final class SimulatedProcess implements AutoCloseable {
                 TIMEOUT,
                 Duration.ofMillis(10),
                 new Settings.Retry(Duration.ofMillis(250), Duration.ofSeconds(1), 2),
-                Optional.of(new Settings.Lease(
-                        namespace,
-                        LEASE_NAME,
-                        simulation.randomUuid(),
-                        LEASE_TIMES,
-                        program.sharded() ? Settings.LeaseUse.SHARDING : Settings.LeaseUse.ELECTION)),
+                lease,
                 ControllerTokens.NONE,
                 program.pacing().get(),
                 Duration.ZERO,
                 "",
                 "");
         Object bean = proxies.postProcessAfterInitialization(program.operator().apply(simulation), "operator");
-        Location.InTarget location = new Location.InTarget(
-                Testbed.TARGET,
-                "simulation",
-                namespaces.stream().map(Testbed.TARGET_PREFIX::concat).collect(Collectors.toCollection(TreeSet::new)),
-                Testbed.TARGET_PREFIX);
-        Target remote = new Target(location, () -> newClient(config, clientsOf(target.over(faults))), () -> "");
+        List<Target> remote =
+                targets.reachedOver(faults, installation, network -> newClient(config, clientsOf(network)));
         OperatorBeans beans = new OperatorBeans(
                 Map.of(program.plan().get(), bean),
                 List.of(),
@@ -163,10 +180,10 @@ final class SimulatedProcess implements AutoCloseable {
                 DependentResourceFactory.DEFAULT,
                 JosdkCustomizers.NONE,
                 faults::call,
-                new ObjectSettings(HomeCluster.DEFAULT, () -> List.of(remote), null));
+                new ObjectSettings(HomeCluster.DEFAULT, () -> remote, null));
         Supplier<OperatorCluster> connect = () -> new OperatorCluster(
                 "default",
-                newClient(config, clients),
+                newClient(config, home),
                 application.json(),
                 settings,
                 simulation.clock(),

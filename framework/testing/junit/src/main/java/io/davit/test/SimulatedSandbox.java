@@ -8,6 +8,7 @@ import io.davit.operator.runtime.status.Problem;
 import io.davit.storage.Store;
 import io.davit.test.ending.Ending;
 import io.davit.test.fault.FailingTarget;
+import io.davit.test.lifecycle.SimulatedTarget;
 import io.davit.test.lifecycle.Testbed;
 import io.davit.test.simulation.Simulation;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -27,6 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,13 +52,14 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
     private final Testbed.@Nullable Program program;
     private final Testbed.Interceptor interceptor;
     private final Map<String, Predicate<ClusterSnapshot>> invariants;
-    private final FailingTarget target;
+    private final SimulatedTargets targets;
     private final TestRun testRun;
     private final Ending initialFakes;
     private final Thread testThread = Thread.currentThread();
     private final AtomicInteger hungCallCount = new AtomicInteger();
     private volatile @Nullable SimulatedProcess process;
     private @Nullable SimulatedProcess standby;
+    private @Nullable SimulatedProcess secondInstallation;
     private volatile boolean leaseTaken;
     private Set<String> forbiddenNamespaces = Set.of();
 
@@ -73,7 +76,7 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
         this.program = program;
         this.interceptor = interceptor;
         this.invariants = invariants;
-        this.target = new FailingTarget(simulation, Testbed.TARGET_PREFIX + NAMESPACE);
+        this.targets = new SimulatedTargets(simulation, otherNamespace());
         this.testRun = application.createTestRun(this);
         this.initialFakes = application.captureFakes(NAMESPACE);
     }
@@ -84,7 +87,7 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
         application.cluster().setDelegate(new HttpTestCluster(testRun, NAMESPACE));
         TestNamespace.create(NAMESPACE, client());
         if (program != null && program.plan().get().hasTargets()) {
-            watchedNamespaces().forEach(name -> TestNamespace.create(Testbed.TARGET_PREFIX + name, client()));
+            targets.createNamespaces(client());
         }
         startOperator();
         if (!settle()) {
@@ -132,7 +135,7 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
                                         && it.operators().stream()
                                                 .anyMatch(
                                                         each -> !each.targets().isIdle()))
-                                || ((hungCallCount.get() > 0 || target.hangs()) && it.activeWorkerCount() > 0));
+                                || ((hungCallCount.get() > 0 || targets.anyHangs()) && it.activeWorkerCount() > 0));
     }
 
     private static boolean reconcilesEverything(OperatorCluster operator) {
@@ -175,7 +178,7 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
         if (program == null) {
             next.startApplication();
         } else {
-            next.start(program, watchedNamespaces(), target);
+            next.start(program, watchedNamespaces(), targets);
         }
     }
 
@@ -267,8 +270,18 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
     }
 
     @Override
-    public void setTargetOutage(FailingTarget.@Nullable Outage outage) {
-        target.setOutage(outage);
+    public void setTargetOutage(SimulatedTarget target, FailingTarget.@Nullable Outage outage) {
+        targets.setOutage(target, outage);
+    }
+
+    @Override
+    public void startSecondInstallation(Consumer<String> onSend) {
+        List.of(Testbed.STAGING_NAMESPACE, Testbed.NAMESAKE_NAMESPACE)
+                .forEach(name -> TestNamespace.create(name, client()));
+        SimulatedProcess second =
+                new SimulatedProcess(cluster, application, NAMESPACE, Set.of(), Testbed.Interceptor.observing(onSend));
+        secondInstallation = second;
+        second.startSecondInstallation(Objects.requireNonNull(program), targets);
     }
 
     @Override
@@ -373,6 +386,7 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
     @Override
     public void close() {
         try (cluster) {
+            Optional.ofNullable(secondInstallation).ifPresent(SimulatedProcess::close);
             stopOperator();
         } finally {
             application.cluster().resetDelegate();

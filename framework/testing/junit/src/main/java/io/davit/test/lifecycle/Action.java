@@ -102,8 +102,26 @@ sealed interface Action {
     /** The leader is cut off from the Lease and stays as a standby, and the other of two replicas takes over. */
     record SwitchLeader() implements Action {}
 
-    /** The operator's target is unavailable from now on. */
-    record FailTarget(FailingTarget.Outage outage) implements Action {}
+    /** The target that the resource selects, or else the other one, is unavailable from now on. */
+    record FailTarget(FailingTarget.Outage outage, boolean selected) implements Action {}
+
+    /** The owner selects the other target, after a backup if the resource is at rest. */
+    record SelectTarget() implements Action {}
+
+    /** An administrator confirms a move, or the deletion of a second copy, as the resource's conditions offer. */
+    record ConfirmMove() implements Action {}
+
+    /** An administrator gives up a target, as the resource's conditions offer. */
+    record AbandonTarget() implements Action {}
+
+    /** The confirmation of an earlier move is set again. */
+    record RepeatConfirmation() implements Action {}
+
+    /** The resource is restored from the backup of the last {@link SelectTarget}. */
+    record RestoreBeforeMove(boolean withStatus) implements Action {}
+
+    /** The {@link SecondInstallation} starts, with a saved copy of the resource or else with its manifest. */
+    record AddInstallation(boolean savedCopy) implements Action {}
 
     /** The call in progress throws: {@code Waiting}, or else an error. */
     record FailCall(boolean waits) implements Action {}

@@ -36,8 +36,8 @@ final class ComparableState {
             Pattern.compile("\\.spec\\.containers\\[\\d+]\\.(image|command|args|env).*");
 
     /** The conditions of tasks record the past, and so do the times and messages of all conditions. */
-    private static final Pattern RESOURCE_FIELD = Pattern.compile(
-            "\\.spec.*|\\.status\\.(?!conditions).*|\\.status\\.conditions\\[.*(?<!Succeeded|Requested)]\\.status");
+    private static final Pattern RESOURCE_FIELD = Pattern.compile("\\.spec(?!\\." + SimulatedTarget.SPEC_FIELD
+            + "$).*|\\.status\\.(?!conditions).*|\\.status\\.conditions\\[.*(?<!Succeeded|Requested)]\\.status");
 
     private ComparableState() {}
 
@@ -61,20 +61,22 @@ final class ComparableState {
         state.all(plan.resource())
                 .forEach(resource -> items.add(item(resource, resource.name(), RESOURCE_FIELD.asMatchPredicate())));
         state.all()
-                .filter(object ->
-                        !object.is(Pod.class) && state.methodOf(object).isPresent() && !state.isKept(object))
+                .filter(object -> !object.is(Pod.class)
+                        && state.methodOf(object).isPresent()
+                        && !state.isKept(object)
+                        && state.isInPlace(object))
                 .forEach(object -> items.add(item(
                         object,
                         object.name(),
                         path -> HISTORY.stream().noneMatch(path::startsWith)
                                 && !path.endsWith(OWNER_DIGEST)
-                                && !(path.equals(".spec.replicas") && autoscaled.contains(object.id())))));
+                                && !(path.equals(".spec.replicas") && autoscaled.contains(object.freshId())))));
         Map<String, Integer> counts = new HashMap<>();
         Set<String> represented = new HashSet<>();
         state.all(Pod.class)
-                .filter(pod -> !pod.hasFinished())
+                .filter(pod -> !pod.hasFinished() && state.isInPlace(pod))
                 .filter(pod -> state.dependentOf(pod)
-                        .map(StoredObject::id)
+                        .map(StoredObject::freshId)
                         .filter(autoscaled::contains)
                         .map(represented::add)
                         .orElse(true))

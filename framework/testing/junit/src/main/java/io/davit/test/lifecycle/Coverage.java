@@ -36,9 +36,13 @@ public final class Coverage {
             "is not ready with the new revision",
             "a task or an external call is running",
             "The rollout has halted",
-            "the edit waits for a pending update");
+            "the edit waits for a pending update",
+            "keep running until those in",
+            "but has objects in");
 
     private static final String WITH_TARGET = "Lifecycles with objects in a target";
+
+    private static final String FOREIGN_WRITE = "Writes to the objects of a second installation";
 
     private final Map<String, Integer> counts = new TreeMap<>();
 
@@ -50,8 +54,9 @@ public final class Coverage {
                 .forEach(type -> expect(type.getSimpleName()));
         LifecycleGenerator.FAULTS.forEach(fault -> expect(nameOf(new Action.Inject(fault))));
         Stream.of(Action.Damage.values()).forEach(damage -> expect(nameOf(new Action.DamagePod(damage, 0))));
-        Stream.of(FailingTarget.Outage.values()).forEach(outage -> expect(nameOf(new Action.FailTarget(outage))));
+        Stream.of(FailingTarget.Outage.values()).forEach(outage -> expect(nameOf(new Action.FailTarget(outage, true))));
         expect(WITH_TARGET);
+        expect(FOREIGN_WRITE);
         DECISIONS.forEach(this::expect);
         WAITS.forEach(this::expect);
     }
@@ -75,7 +80,7 @@ public final class Coverage {
     void count(Journal journal) {
         if (journal.facts().stream()
                 .anyMatch(fact -> fact instanceof Journal.Sent(String request)
-                        && request.contains("/namespaces/" + Testbed.TARGET_PREFIX))) {
+                        && request.contains("/namespaces/" + SimulatedTarget.FIRST.prefix()))) {
             count(WITH_TARGET);
         }
         for (Journal.Fact fact : journal.facts()) {
@@ -87,6 +92,7 @@ public final class Coverage {
                             .forEach(condition -> WAITS.stream()
                                     .filter(condition.path("message").asText()::contains)
                                     .forEach(this::count));
+                case Journal.StoredBySecondInstallation ignored -> count(FOREIGN_WRITE);
                 case Journal.Disclosed ignored -> count("Disclosed");
                 case Journal.Reported event -> count("Event " + event.reason());
                 case Journal.CallEnded(Journal.Call call, Journal.Outcome outcome) ->

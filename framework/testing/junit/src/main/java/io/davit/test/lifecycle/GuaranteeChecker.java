@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,10 @@ final class GuaranteeChecker {
     private final List<Journal.Reported> events = new ArrayList<>();
     private final Set<String> disclosures = new HashSet<>();
     private final Set<String> cleanedUp = new HashSet<>();
+
+    /** A confirmed move deletes all objects at once, whichever release has created them. */
+    private final Set<SimulatedTarget> leftTargets = EnumSet.noneOf(SimulatedTarget.class);
+
     private boolean leaseHeld = true;
     private boolean converged;
 
@@ -61,7 +66,9 @@ final class GuaranteeChecker {
     }
 
     private void accept(Journal.Fact fact) {
+        SecondInstallation.check(fact, scenario, state);
         switch (fact) {
+            case Journal.MoveConfirmed(SimulatedTarget from) -> leftTargets.add(from);
             case Journal.Stored write -> onWrite(write);
             case Journal.StoredNearby(Journal.Stored write) -> Neighbors.check(write);
             case Journal.Deleting(String uid) -> deletedByTest.add(uid);
@@ -145,6 +152,8 @@ final class GuaranteeChecker {
 
     private void onDeletion(StoredObject object) {
         boolean isDependent = state.methodOf(object).isPresent();
+        boolean moved = !state.isInPlace(object)
+                && object.target().filter(leftTargets::contains).isPresent();
         boolean owned = object.isInTarget() || object.isOwnedBy(resource().orElseThrow());
         require(
                 !seenUnselected || !isDependent || object.is(Job.class),
@@ -154,6 +163,7 @@ final class GuaranteeChecker {
                 isDependent
                         || !(object.is(Secret.class) || object.is(PersistentVolumeClaim.class))
                         || !state.isOfAnotherRelease(object)
+                        || moved
                         || !owned,
                 Promise.KEEPS_DATA,
                 object.id() + " of another release was deleted");
@@ -173,7 +183,7 @@ final class GuaranteeChecker {
         } else if (state.methodOf(object).isPresent() && !object.is(Job.class)) { // a Job may expire by itself
             require(!converged, Promise.RESTARTS_SAFELY, object.id() + " was deleted");
             recentDeletions.add(object);
-            if (object.is(PersistentVolumeClaim.class)) {
+            if (object.is(PersistentVolumeClaim.class) && !moved) {
                 checkUnused(object);
             }
         }
@@ -183,7 +193,7 @@ final class GuaranteeChecker {
     private void checkUnused(StoredObject claim) {
         state.all(Pod.class)
                 .filter(pod -> pod.claimNames().contains(claim.name())
-                        && pod.isInTarget() == claim.isInTarget()
+                        && pod.namespace().equals(claim.namespace())
                         && !pod.isTerminating()
                         && !pod.hasFinished())
                 .forEach(pod -> require(

@@ -72,6 +72,7 @@ final class Installation implements AutoCloseable {
     private final NamespaceState state;
     private final Testbed.Sandbox sandbox;
     private final Neighbors neighbors;
+    private final SecondInstallation secondInstallation;
     private final Subscription writes;
     private final ObjectNode manifest;
     private final Map<String, Integer> creationsByMember = new ConcurrentHashMap<>();
@@ -88,6 +89,7 @@ final class Installation implements AutoCloseable {
         scenario.systems().reset(this::readinessOfMembers);
         this.sandbox = testbed.open(seed, interceptor);
         this.neighbors = new Neighbors(scenario, sandbox);
+        this.secondInstallation = new SecondInstallation(scenario, sandbox, journal);
         this.writes = sandbox.store().watch("/registry/", sandbox.store().revision(), this::onChange);
     }
 
@@ -101,6 +103,10 @@ final class Installation implements AutoCloseable {
 
     Neighbors neighbors() {
         return neighbors;
+    }
+
+    SecondInstallation secondInstallation() {
+        return secondInstallation;
     }
 
     NamespaceState state() {
@@ -307,9 +313,7 @@ final class Installation implements AutoCloseable {
     }
 
     private void onChange(Change change) {
-        if (Stream.of(sandbox.namespace(), sandbox.otherNamespace())
-                        .flatMap(namespace -> Stream.of(namespace, Testbed.TARGET_PREFIX + namespace))
-                        .noneMatch(namespace -> change.key().contains("/" + namespace + "/"))
+        if (followedNamespaces().noneMatch(namespace -> change.key().contains("/" + namespace + "/"))
                 || UNFOLLOWED_KEYS.stream().anyMatch(change.key()::startsWith)
                 || change.key().endsWith(ROOT_CA_KEY)) {
             return;
@@ -319,6 +323,8 @@ final class Installation implements AutoCloseable {
         StoredObject object = write.object();
         if (change.key().startsWith("/registry/events/")) {
             onEvent(write);
+        } else if (object.isInTarget() && secondInstallation.claim(write)) {
+            journal.add(new Journal.StoredBySecondInstallation(write));
         } else if (neighbors.own(object.homeNamespace(), object.name())) {
             journal.add(new Journal.StoredNearby(write));
             neighbors.apply(write);
@@ -329,6 +335,15 @@ final class Installation implements AutoCloseable {
                 creationsByMember.merge(object.id(), 1, Integer::sum);
             }
         }
+    }
+
+    private Stream<String> followedNamespaces() {
+        List<String> homes = List.of(sandbox.namespace(), sandbox.otherNamespace());
+        return Stream.concat(
+                homes.stream(),
+                Stream.of(SimulatedTarget.values())
+                        .flatMap(target -> Stream.concat(homes.stream(), Stream.of(Testbed.STAGING_NAMESPACE))
+                                .map(target.prefix()::concat)));
     }
 
     private void onEvent(Journal.Stored write) {

@@ -39,17 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** Records the operator's calls, makes methods fail, and lets events happen in the middle of a reconciliation. */
 final class Interruptions implements Testbed.Interceptor {
 
-    static final Testbed.Interceptor NONE = new Testbed.Interceptor() {
-        @Override
-        public @Nullable Fault beforeWrite(Write write) {
-            return null;
-        }
-
-        @Override
-        public @Nullable Object call(MethodInvocation invocation) throws Throwable {
-            return invocation.proceed();
-        }
-    };
+    static final Testbed.Interceptor NONE = Testbed.Interceptor.observing(request -> {});
 
     /** After these the operator knows what has happened. */
     private static final Set<Fault> TRANSPARENT_FAULTS =

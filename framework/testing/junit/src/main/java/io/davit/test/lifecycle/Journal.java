@@ -77,6 +77,14 @@ final class Journal {
     /** The operator has started to send a write. */
     record Sent(String request) implements Fact {}
 
+    record SentBySecondInstallation(String request) implements Fact {}
+
+    /** An object of the {@link SecondInstallation} in a target was written. */
+    record StoredBySecondInstallation(Stored write) implements Fact {}
+
+    /** An administrator is about to let the operator delete the resource's objects in this target. */
+    record MoveConfirmed(SimulatedTarget from) implements Fact {}
+
     /** An Event about the resource was created. */
     record Reported(String type, String reason, String message) implements Fact {}
 
@@ -146,6 +154,9 @@ final class Journal {
                     case Stored write -> write + " " + write.object().content();
                     case StoredNearby(Stored write) ->
                         "nearby, " + write + " " + write.object().content();
+                    case StoredBySecondInstallation(Stored write) ->
+                        "in the second installation, " + write + " "
+                                + write.object().content();
                     case Routed(Step method, Map<String, String> selector) -> method.name() + " selects " + selector;
                     default -> fact.toString();
                 })

@@ -7,6 +7,7 @@ import io.davit.test.fault.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Derives a lifecycle from a seed. It consists of episodes: some trouble begins, something changes, the operator's
@@ -18,6 +19,7 @@ final class LifecycleGenerator {
     private static final int MIN_EPISODES = 2;
     private static final int MAX_EPISODES = 5;
     private static final int TOUR_PARTS = 3;
+    private static final Action SHORT_WAIT = new Action.Wait(Duration.ofSeconds(5));
     private static final Action LONG_WAIT = new Action.Wait(Installation.RESYNC);
     private static final int CHOICES = 60;
 
@@ -78,7 +80,12 @@ final class LifecycleGenerator {
         events.add(Event.whenIdle(new Action.Wait(Duration.ofSeconds(5))));
         if (scenario.hasTarget()) {
             events.add(Event.whenIdle(new Action.CopyDependent(Action.CopyDependent.IN_TARGET)));
+            if (seed % 2 == 0) {
+                events.add(Event.whenIdle(new Action.Rest()));
+                events.add(Event.whenIdle(new Action.AddInstallation(seed % 4 == 0)));
+            }
             addTargetOutage(seed);
+            addMove(seed);
         }
         List<Situation> situations = List.of(Situation.values());
         switch (style) {
@@ -111,7 +118,7 @@ final class LifecycleGenerator {
 
     /** The seeds take turns with the outages, which begin before a change, amid its writes, or while nothing happens. */
     private void addTargetOutage(long seed) {
-        Action failure = new Action.FailTarget(OUTAGES.get(Math.floorMod(seed, OUTAGES.size())));
+        Action failure = new Action.FailTarget(OUTAGES.get(Math.floorMod(seed, OUTAGES.size())), true);
         events.addAll(
                 switch (Math.floorMod(seed, 3)) {
                     case 0 -> List.of(Event.whenIdle(failure), Event.whenIdle(change()));
@@ -126,8 +133,60 @@ final class LifecycleGenerator {
         events.add(Event.whenIdle(dice.percent(70) ? new Action.Rest() : new Action.Recover()));
     }
 
+    /** The seeds take turns with what follows the selection of the other target. */
+    private void addMove(long seed) {
+        Action select = new Action.SelectTarget();
+        Action confirm = new Action.ConfirmMove();
+        Action rest = new Action.Rest();
+        addWhenIdle(rest, select, SHORT_WAIT);
+        switch (Math.floorMod(seed + (seed - 1) / OUTAGES.size(), 4)) {
+            case 0 -> {
+                addInterrupted(confirm);
+                addWhenIdle(rest, select, rest, select, new Action.RepeatConfirmation(), SHORT_WAIT);
+            }
+            case 1 -> {
+                addWhenIdle(
+                        confirm,
+                        dice.percent(70) ? rest : SHORT_WAIT,
+                        new Action.RestoreBeforeMove(dice.percent(50)),
+                        SHORT_WAIT);
+                if (dice.percent(50)) {
+                    addWhenIdle(select, SHORT_WAIT);
+                }
+                addInterrupted(confirm);
+            }
+            case 2 ->
+                addWhenIdle(
+                        new Action.FailTarget(dice.oneOf(OUTAGES), false),
+                        SHORT_WAIT,
+                        confirm,
+                        SHORT_WAIT,
+                        new Action.AbandonTarget(),
+                        SHORT_WAIT,
+                        new Action.Recover(),
+                        SHORT_WAIT);
+            default -> {
+                addWhenIdle(change());
+                addInterrupted(confirm);
+                addWhenIdle(dice.percent(50) ? new Action.Restore(dice.percent(50)) : change(), SHORT_WAIT);
+            }
+        }
+        if (dice.percent(70)) {
+            addWhenIdle(rest);
+        }
+    }
+
+    private void addInterrupted(Action action) {
+        addWhenIdle(action);
+        addInterruptions();
+    }
+
+    private void addWhenIdle(Action... actions) {
+        Stream.of(actions).map(Event::whenIdle).forEach(events::add);
+    }
+
     private Action failTarget() {
-        return new Action.FailTarget(dice.oneOf(OUTAGES));
+        return new Action.FailTarget(dice.oneOf(OUTAGES), dice.percent(75));
     }
 
     /** The first wait lets a turn begin, and the second lets it end or fail. */
@@ -245,6 +304,9 @@ final class LifecycleGenerator {
                 .add(2, Action.Revert::new)
                 .add(3 + 4 * target, Action.Replace::new)
                 .add(3, Action.Recreate::new)
+                .add(6 * target, Action.SelectTarget::new)
+                .add(6 * target, Action.ConfirmMove::new)
+                .add(3 * target, () -> new Action.RestoreBeforeMove(dice.percent(50)))
                 .add(5, () -> new Action.Restore(dice.percent(50)))
                 .add(3, () -> new Action.DeleteDependent(dice.below(CHOICES)))
                 .add(5 * members, () -> new Action.RequestDisruption(dice.percent(70), dice.below(CHOICES)))

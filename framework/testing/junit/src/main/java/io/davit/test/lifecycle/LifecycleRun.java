@@ -86,7 +86,9 @@ final class LifecycleRun implements AutoCloseable {
             int line = trace.size();
             perform(action).ifPresent(description -> trace.add(line, description));
             settle();
-            if (action instanceof Action.Wait && surroundings.hasTargetOutage() && surroundings.operatorActs()) {
+            if (action instanceof Action.Wait
+                    && surroundings.isUnavailable(owner.target())
+                    && surroundings.operatorActs()) {
                 installation.require(Promise.NAMES_TARGET, this::findUnreportedOutage, DETECTION);
             }
             if (action instanceof Action.Replace) {
@@ -145,6 +147,7 @@ final class LifecycleRun implements AutoCloseable {
                 Promise.TRUTHFUL_READY,
                 this::findFalseReadiness,
                 surroundings.hasTargetOutage() ? DETECTION : List.of(POSTPONEMENT));
+        installation.require(Promise.TRUTHFUL_READY, this::findUnreportedCopy, DETECTION);
         installation.require(Promise.HALTS, this::findSilentWait, List.of(POSTPONEMENT));
         if (installation.isAtRest()) {
             surroundings.addInvariants();
@@ -166,6 +169,16 @@ final class LifecycleRun implements AutoCloseable {
         return (named && !installation.isReady()) || excused || !surroundings.operatorActs() || surroundings.isDeleted()
                 ? Optional.empty()
                 : Optional.of(installation.describeUnrest());
+    }
+
+    private Optional<String> findUnreportedCopy() {
+        return installation
+                .state()
+                .findLeftBehind()
+                .filter(any -> installation.isReady()
+                        && surroundings.operatorActs()
+                        && !surroundings.isUnavailable(owner.target().other()))
+                .map(object -> "the resource stays ready although it still has " + object.id());
     }
 
     private Optional<String> findSilentWait() {
@@ -217,7 +230,9 @@ final class LifecycleRun implements AutoCloseable {
         surroundings.installRelease(0).ifPresent(trace::add);
         if (!surroundings.isDeleted()) {
             owner.correctMistake().ifPresent(trace::add);
+            surroundings.finishMoves(trace::add);
             administrator.intervene(trace::add);
+            surroundings.finishMoves(trace::add);
         } else {
             installation.awaitIdle();
             // A cleanup receives the resource, so it needs a spec that can be read.
@@ -316,6 +331,9 @@ final class LifecycleRun implements AutoCloseable {
     private Optional<String> findDivergence() {
         if (installation.resource().filter(StoredObject::hasFailedTask).isPresent()) {
             return Optional.empty();
+        }
+        if (installation.state().findLeftBehind().orElse(null) instanceof StoredObject object) {
+            return Optional.of(object.id() + " still exists\n" + installation.describeUnrest());
         }
         ExpectedEnding expected = fresh.expect(owner.spec(), FreshInstallation::state);
         return installation.isAtRest()

@@ -13,11 +13,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
-/** The objects of a namespace and of its counterpart in the target, and the methods from which they stem. It is thread-safe. */
+/** The objects of a namespace and of its counterparts in the targets, and the methods from which they stem. It is thread-safe. */
 final class NamespaceState {
 
     private final OperatorPlan plan;
     private final Map<String, StoredObject> objectsById = new ConcurrentSkipListMap<>();
+
+    private volatile SimulatedTarget selectedTarget = SimulatedTarget.FIRST;
 
     NamespaceState(OperatorPlan plan) {
         this.plan = plan;
@@ -26,6 +28,12 @@ final class NamespaceState {
     void apply(Journal.Stored write) {
         if (write.after() instanceof StoredObject object) {
             objectsById.put(object.id(), object);
+            if (isResource(object)) {
+                selectedTarget = SimulatedTarget.named(object.json()
+                        .path("spec")
+                        .path(SimulatedTarget.SPEC_FIELD)
+                        .asText());
+            }
         } else {
             objectsById.remove(write.object().id());
         }
@@ -41,6 +49,33 @@ final class NamespaceState {
 
     Stream<StoredObject> all(Class<? extends HasMetadata> kind) {
         return all().filter(object -> object.is(kind));
+    }
+
+    boolean isResource(StoredObject object) {
+        return object.is(plan.resource());
+    }
+
+    /** Returns the target that the resource's spec names. */
+    SimulatedTarget selectedTarget() {
+        return selectedTarget;
+    }
+
+    /** Returns whether an object is at home or in the selected target. */
+    boolean isInPlace(StoredObject object) {
+        return object.target().stream().allMatch(selectedTarget::equals);
+    }
+
+    /** Finds a dependent in the other target that a move would delete. */
+    Optional<StoredObject> findLeftBehind() {
+        return all().filter(object -> !isInPlace(object)
+                        && methodOf(object).isPresent()
+                        && !isKept(object)
+                        && !object.isTerminating())
+                .findFirst();
+    }
+
+    boolean hasReadinessMethod(Step step) {
+        return plan.findReadinessStep(step).isPresent();
     }
 
     /** Returns the method that has returned an object. */
@@ -122,11 +157,11 @@ final class NamespaceState {
     /** Returns the pods that should run and for which the resource's Ready condition waits, by the standard rules. */
     Stream<StoredObject> awaitedPods() {
         return all(Pod.class)
-                .filter(pod -> !pod.isTerminating() && !pod.hasFinished())
+                .filter(pod -> !pod.isTerminating() && !pod.hasFinished() && isInPlace(pod))
                 .filter(pod -> originOf(pod)
                         .filter(step -> step.desiredAnnotation().awaited()
                                 && !step.kinds().contains(Job.class)
-                                && plan.findReadinessStep(step).isEmpty())
+                                && !hasReadinessMethod(step))
                         .isPresent());
     }
 

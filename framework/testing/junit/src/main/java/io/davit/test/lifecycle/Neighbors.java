@@ -73,6 +73,7 @@ final class Neighbors {
                     broken, scenario.mistakes().get(choice % scenario.mistakes().size()));
         }
         Stream.concat(scenario.given().stream(), Stream.of(broken))
+                .filter(object -> !new StoredObject(object).isInSecondTarget())
                 .forEach(object -> request(sandbox.otherNamespace(), object).create());
         return "a neighbor is created, and another tenant applies " + broken.path("spec");
     }
@@ -98,7 +99,7 @@ final class Neighbors {
             nearby.withObjectProperty("metadata").remove("annotations");
         }
         request(sandbox.namespace(), nearby).create();
-        if (tenantState.all().anyMatch(it -> !it.isInTarget())) {
+        if (tenantState.all().anyMatch(it -> !it.isInTarget()) && !dependent.isInSecondTarget()) {
             request(sandbox.otherNamespace(), copy).create();
         }
         return Optional.of("someone copies " + dependent.id() + " with its labels");

@@ -16,24 +16,35 @@ final class Owner {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     /** A valid spec, or that spec with a mistake. */
-    private record Version(int spec, @Nullable ObjectNode mistake) {}
+    private record Version(int spec, @Nullable ObjectNode mistake, SimulatedTarget target) {}
+
+    private record Backup(Version version, StoredObject resource) {}
 
     private final Scenario scenario;
     private final Installation installation;
     private final Journal journal;
     private Version current;
     private Version previous;
+    private @Nullable Backup backup;
 
     Owner(Scenario scenario, Installation installation, Journal journal, int firstSpec) {
         this.scenario = scenario;
         this.installation = installation;
         this.journal = journal;
-        this.current = new Version(firstSpec, null);
+        this.current = new Version(firstSpec, null, SimulatedTarget.FIRST);
         this.previous = current;
     }
 
     int spec() {
         return current.spec();
+    }
+
+    SimulatedTarget target() {
+        return current.target();
+    }
+
+    ObjectNode manifest() {
+        return manifestOf(current);
     }
 
     boolean isMistaken() {
@@ -47,13 +58,35 @@ final class Owner {
     }
 
     Optional<String> edit(int spec) {
-        return change(new Version(spec, null), "applies");
+        return change(new Version(spec, null, target()), "applies");
     }
 
     Optional<String> makeMistake(ObjectNode patch) {
         return scenario.mistakes().contains(patch)
-                ? change(new Version(current.spec(), patch), "applies by mistake")
+                ? change(new Version(current.spec(), patch, target()), "applies by mistake")
                 : Optional.empty();
+    }
+
+    Optional<String> selectOtherTarget() {
+        if (installation.isAtRest() && installation.state().findLeftBehind().isEmpty()) {
+            backup = new Backup(current, installation.resource().orElseThrow());
+        }
+        return change(new Version(current.spec(), current.mistake(), target().other()), "applies");
+    }
+
+    /** Returns the resource as it was before the last move, and continues with its spec. */
+    Optional<StoredObject> returnToBackup() {
+        return Optional.ofNullable(backup).map(saved -> {
+            current = saved.version();
+            previous = current;
+            announce(current);
+            return saved.resource();
+        });
+    }
+
+    /** The backup of a deleted resource names external resources that no longer exist. */
+    void discardBackup() {
+        backup = null;
     }
 
     Optional<String> revert() {
@@ -61,7 +94,7 @@ final class Owner {
     }
 
     Optional<String> correctMistake() {
-        return change(new Version(current.spec(), null), "reverts to");
+        return change(new Version(current.spec(), null, target()), "reverts to");
     }
 
     String replace() {
@@ -107,6 +140,10 @@ final class Owner {
 
     private ObjectNode manifestOf(Version version) {
         ObjectNode manifest = scenario.specs().get(version.spec()).deepCopy();
+        if (version.target() != SimulatedTarget.FIRST) {
+            manifest.withObjectProperty("spec")
+                    .put(SimulatedTarget.SPEC_FIELD, version.target().targetName());
+        }
         if (version.mistake() != null) {
             merge(manifest, version.mistake());
         }

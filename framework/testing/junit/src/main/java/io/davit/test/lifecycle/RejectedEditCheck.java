@@ -45,6 +45,8 @@ final class RejectedEditCheck {
             case Action.Revert ignored -> false;
             case Action.Rest ignored -> false;
             case Action.Restore ignored -> false;
+            case Action.SelectTarget ignored -> false;
+            case Action.RestoreBeforeMove ignored -> false;
             case Action.InstallRelease ignored -> false;
             case Action.Replace ignored -> false;
             case Action.DeleteDependent ignored -> false;

@@ -29,6 +29,7 @@ final class SafetyChecker {
     private final IntFunction<FreshInstallation> fresh;
     private final NamespaceState state;
     private final PendingUpdateCheck pendingUpdate;
+    private final MoveCheck moves;
 
     /** The current spec, and the earlier ones on which the operator may still be acting. */
     private final Set<Integer> specsInEffect = new HashSet<>();
@@ -68,6 +69,7 @@ final class SafetyChecker {
         this.fresh = fresh;
         this.state = new NamespaceState(scenario.plan());
         this.pendingUpdate = new PendingUpdateCheck(scenario.plan(), state);
+        this.moves = new MoveCheck(state, this::isWanted);
     }
 
     /** @throws Violation for the first promise that is broken */
@@ -122,6 +124,7 @@ final class SafetyChecker {
             case Journal.Converged ignored -> checkJoins();
             default -> {}
         }
+        moves.accept(fact);
     }
 
     private void onWrite(Journal.Stored write) {
@@ -129,6 +132,9 @@ final class SafetyChecker {
         boolean byOperator = !deleted && !deletedByTest.contains(object.uid());
         if (write.beginsDeletion() && (object.is(PersistentVolumeClaim.class) || object.is(Secret.class))) {
             checkDeletion(object);
+        }
+        if (byOperator && write.beginsDeletion()) {
+            moves.checkDeletion(object);
         }
         if (object.is(Pod.class)) {
             object.claimNames().forEach(claim -> podsByClaim.put(claim, object.id()));
@@ -195,7 +201,7 @@ final class SafetyChecker {
         if (state.isKept(object)) {
             throw new Violation(Promise.KEEPS_DATA, object.id() + " was deleted, although its method has keep = true");
         }
-        if (!deleted && isWanted(object.id())) {
+        if (!deleted && isWanted(object.freshId()) && !moves.isLeaving(object)) {
             throw new Violation(Promise.KEEPS_DATA, object.id() + " was deleted, although the spec asks for it");
         }
     }

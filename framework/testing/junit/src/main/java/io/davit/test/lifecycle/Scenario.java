@@ -57,6 +57,9 @@ public record Scenario(
     /** A given ConfigMap with this name changes every second for a while. */
     public static final String BUSY_CONFIG_MAP = "feed";
 
+    /** The resources of a second installation have this label, and must have no effect on the managed systems. */
+    public static final String SECOND_INSTALLATION_LABEL = "example.com/staging";
+
     public static final String RELEASE_ANNOTATION = "example.com/release";
 
     /** Has the key {@code serial} of the given Secret, on the workloads whose pods depend on it. */
@@ -86,7 +89,7 @@ public record Scenario(
         return rollouts.get() != Rollouts.UNPACED && plan.canBePaced();
     }
 
-    /** Only a {@link Testbed.Program} has the {@link Testbed#TARGET}, and only its scenarios are harsh. */
+    /** Only a {@link Testbed.Program} has {@linkplain SimulatedTarget targets}, and only its scenarios are harsh. */
     boolean hasTarget() {
         return harsh && plan.hasTargets();
     }

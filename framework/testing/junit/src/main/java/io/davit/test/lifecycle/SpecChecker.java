@@ -42,7 +42,9 @@ final class SpecChecker {
                         && state.all(scenario.plan().resource()).anyMatch(StoredObject::isReady)
                         && state.all().noneMatch(this::isOutdated);
             case Journal.Stored write -> {
+                SimulatedTarget selected = state.selectedTarget();
                 state.apply(write);
+                reached &= selected == state.selectedTarget();
                 if (reached && write.after() instanceof StoredObject object && isOutdated(object)) {
                     throw new Violation(Promise.KEEPS_SPEC, object.id() + " has " + object.images() + " again");
                 }
@@ -54,6 +56,7 @@ final class SpecChecker {
     private boolean isOutdated(StoredObject object) {
         Set<List<String>> current = fresh.apply(spec).podImages();
         return object.isWorkload()
+                && state.isInPlace(object)
                 && state.methodOf(object).isPresent()
                 && !current.isEmpty()
                 && validImages.contains(object.images())

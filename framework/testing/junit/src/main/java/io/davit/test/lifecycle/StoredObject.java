@@ -57,21 +57,40 @@ record StoredObject(JsonNode json) {
 
     /** Returns the {@link #id} of another object in this one's cluster. */
     String idNearby(String kind, String name) {
-        return kind + " " + name + (isInTarget() ? " in the target" : "");
+        return kind + " " + name + target().map(target -> " in " + target).orElse("");
+    }
+
+    /** Returns the {@link #id} of this object's counterpart in a target. */
+    String idIn(SimulatedTarget target) {
+        return kind() + " " + name() + " in " + target;
+    }
+
+    /** Returns the {@link #id} that it would have in a fresh installation. */
+    String freshId() {
+        return isInTarget() ? idIn(SimulatedTarget.FIRST) : id();
+    }
+
+    Optional<SimulatedTarget> target() {
+        return SimulatedTarget.holding(namespace());
+    }
+
+    /** Only the lifecycle's own namespace has a counterpart there. */
+    boolean isInSecondTarget() {
+        return target().equals(Optional.of(SimulatedTarget.SECOND));
     }
 
     boolean isInTarget() {
-        return namespace().startsWith(Testbed.TARGET_PREFIX);
+        return target().isPresent();
     }
 
     /** Returns its namespace, or the one to which that corresponds in the target. */
     String homeNamespace() {
-        return namespace().substring(isInTarget() ? Testbed.TARGET_PREFIX.length() : 0);
+        return namespace().substring(namespaceNearby("").length());
     }
 
     /** Returns the namespace in this object's cluster that corresponds to one at home. */
     String namespaceNearby(String homeNamespace) {
-        return isInTarget() ? Testbed.TARGET_PREFIX + homeNamespace : homeNamespace;
+        return target().map(SimulatedTarget::prefix).orElse("") + homeNamespace;
     }
 
     String namespace() {

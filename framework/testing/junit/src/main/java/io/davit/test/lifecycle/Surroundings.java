@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.FieldManagers;
+import io.davit.operator.runtime.apply.TargetOwnershipMetadata;
 import io.davit.test.fault.FailingTarget;
 import io.davit.test.lifecycle.Violation.Promise;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +60,7 @@ final class Surroundings {
     private final Journal journal;
     private final Owner owner;
     private final Interruptions interruptions;
+    private final TargetAdvice advice;
 
     /** What ends each trouble that lasts. */
     private final Map<Object, Runnable> remedies = new LinkedHashMap<>();
@@ -75,6 +78,7 @@ final class Surroundings {
         this.journal = journal;
         this.owner = owner;
         this.interruptions = interruptions;
+        this.advice = new TargetAdvice(installation, journal);
     }
 
     /** Returns whether the operator can be expected to reconcile. */
@@ -92,12 +96,23 @@ final class Surroundings {
     }
 
     boolean hasTargetOutage() {
-        return remedies.containsKey(Action.FailTarget.class);
+        return Stream.of(SimulatedTarget.values()).anyMatch(this::isUnavailable);
+    }
+
+    boolean isUnavailable(SimulatedTarget target) {
+        return remedies.containsKey(target);
+    }
+
+    /** Confirms the moves that the operator waits for. */
+    void finishMoves(Consumer<String> trace) {
+        if (scenario.hasTarget()) {
+            advice.follow(trace);
+        }
     }
 
     /** Returns whether something lasts that may keep the operator from its work on the resource itself. */
     boolean hasTroubleAtHome() {
-        return otherTroubles().stream().anyMatch(trouble -> !trouble.equals(Action.FailTarget.class));
+        return otherTroubles().stream().anyMatch(trouble -> !(trouble instanceof SimulatedTarget));
     }
 
     boolean isDeleted() {
@@ -118,11 +133,18 @@ final class Surroundings {
             case Action.Revert() -> owner.revert();
             // What is dropped while the operator cannot repair it takes an administrator.
             case Action.Replace() -> hasTroubleAtHome() ? Optional.empty() : Optional.of(owner.replace());
-            case Action.Delete() -> hasOrphans() ? Optional.empty() : Optional.of(delete());
+            case Action.Delete() -> hasOrphans() || hasUnrecordedCopy() ? Optional.empty() : Optional.of(delete());
             case Action.Recreate() -> recreate(saved -> owner.create());
             case Action.ApplySavedCopy() -> recreate(this::applyToNewProcess);
             case Action.ChangeOften() -> scenario.findBusyObject().map(this::changeOften);
-            case Action.Restore(boolean withStatus) -> Optional.of(restore(withStatus));
+            case Action.Restore(boolean withStatus) ->
+                Optional.of(restore(installation.resource().orElseThrow(), withStatus));
+            case Action.RestoreBeforeMove(boolean withStatus) -> restoreBeforeMove(withStatus);
+            case Action.SelectTarget() -> scenario.hasTarget() ? owner.selectOtherTarget() : Optional.empty();
+            case Action.ConfirmMove() -> advice.confirmMove();
+            case Action.AbandonTarget() -> advice.abandonTarget();
+            case Action.RepeatConfirmation() -> advice.repeatConfirmation();
+            case Action.AddInstallation(boolean savedCopy) -> addInstallation(savedCopy);
             case Action.Stamp() -> annotate("another controller", "example.com/stamp", nextRequest());
             case Action.Relabel() -> Optional.of(relabel());
             case Action.Unselect() -> unselect();
@@ -134,7 +156,8 @@ final class Surroundings {
             case Action.Hang hang -> scenario.findStep(hang.method()).map(method -> begin(hang));
             case Action.LoseLease() -> Optional.of(loseLease());
             case Action.SwitchLeader() -> switchLeader();
-            case Action.FailTarget(FailingTarget.Outage outage) -> failTarget(outage);
+            case Action.FailTarget(FailingTarget.Outage outage, boolean selected) ->
+                failTarget(selected ? owner.target() : owner.target().other(), outage);
             case Action.DeleteDependent(int choice) -> deleteDependent(choice);
             case Action.RequestDisruption(boolean replace, int choice) -> requestDisruption(replace, choice);
             case Action.RequestTask(String annotation) -> annotate("an administrator", annotation, nextRequest());
@@ -172,6 +195,7 @@ final class Surroundings {
             case Action.Rest() -> {
                 recover();
                 owner.correctMistake();
+                finishMoves(any -> {});
                 installation.advanceUntil(installation::isAtRest);
                 yield Optional.of("all trouble and mistakes end, and time passes");
             }
@@ -202,6 +226,33 @@ final class Surroundings {
                                 .isPresent());
     }
 
+    /** A deletion leaves the objects in a target that the resource does not record, or that was given up. */
+    private boolean hasUnrecordedCopy() {
+        JsonNode annotations = installation.resource().orElseThrow().annotations();
+        String placements = annotations
+                .path(scenario.plan().name() + TargetOwnershipMetadata.PLACEMENTS_SUFFIX)
+                .asText();
+        return state.all()
+                .filter(object -> state.methodOf(object).isPresent() && !state.isKept(object))
+                .flatMap(object -> object.target().stream())
+                .anyMatch(target -> !placements.isEmpty()
+                        && (!placements.contains('"' + target.targetName() + '"') || advice.isAbandoning()));
+    }
+
+    private Optional<String> addInstallation(boolean savedCopy) {
+        if (!scenario.hasTarget() || hasTrouble() || !installation.isAtRest()) {
+            return Optional.empty();
+        }
+        SecondInstallation second = installation.secondInstallation();
+        Optional<String> description =
+                second.start(savedCopy ? copyOf(installation.resource().orElseThrow()) : owner.manifest());
+        if (description.isPresent()) {
+            installation.proceed();
+            second.confirmMove();
+        }
+        return description;
+    }
+
     void addInvariants() {
         asViolation(installation.sandbox()::addInvariants);
     }
@@ -220,10 +271,11 @@ final class Surroundings {
 
     /** The volumes that remain are those of the current spec only if no procedure is in progress. */
     private Optional<String> recreate(Function<StoredObject, String> creation) {
-        if (hasTrouble() || !installation.isAtRest()) {
+        if (hasTrouble() || !installation.isAtRest() || hasUnrecordedCopy()) {
             return Optional.empty();
         }
         StoredObject saved = installation.resource().orElseThrow();
+        owner.discardBackup();
         String deletion = delete();
         installation.awaitDeletion();
         journal.add(new Journal.RecordLost());
@@ -255,12 +307,15 @@ final class Surroundings {
         return object.id() + " changes every second";
     }
 
-    private String restore(boolean withStatus) {
+    private Optional<String> restoreBeforeMove(boolean withStatus) {
+        return owner.returnToBackup().map(saved -> restore(saved, withStatus) + ", as it was before the move");
+    }
+
+    private String restore(StoredObject saved, boolean withStatus) {
         boolean ran = operatorRuns;
         setOperatorRuns(false);
-        StoredObject saved = installation.resource().orElseThrow();
         journal.add(new Journal.RecordLost());
-        journal.add(new Journal.Deleting(saved.uid()));
+        journal.add(new Journal.Deleting(installation.resource().orElseThrow().uid()));
         installation.resourceClient().patch(MERGE, "{\"metadata\": {\"finalizers\": null}}");
         installation
                 .resourceClient()
@@ -329,13 +384,13 @@ final class Surroundings {
         return Optional.of("the other replica becomes the leader");
     }
 
-    private Optional<String> failTarget(FailingTarget.Outage outage) {
+    private Optional<String> failTarget(SimulatedTarget target, FailingTarget.Outage outage) {
         if (!scenario.hasTarget()) {
             return Optional.empty();
         }
-        installation.sandbox().setTargetOutage(outage);
-        remedies.put(Action.FailTarget.class, () -> installation.sandbox().setTargetOutage(null));
-        return Optional.of("the target is " + outage.name().toLowerCase(Locale.ROOT) + " from now on");
+        installation.sandbox().setTargetOutage(target, outage);
+        remedies.put(target, () -> installation.sandbox().setTargetOutage(target, null));
+        return Optional.of(target + " is " + outage.name().toLowerCase(Locale.ROOT) + " from now on");
     }
 
     private void setCordoned(String node, boolean cordoned) {
@@ -536,6 +591,7 @@ final class Surroundings {
     }
 
     private Optional<String> recover() {
+        installation.secondInstallation().removeNamesake();
         return end(List.copyOf(remedies.keySet()), "the trouble ends");
     }
 

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;
@@ -28,11 +29,14 @@ public interface Testbed {
     /** The namespace of the resource in every sandbox. */
     String NAMESPACE = "lifecycle-test";
 
-    /** The name of the target of a {@link Program}. It is on the same API server, behind a network of its own. */
-    String TARGET = "remote";
+    /** The name of the installation that {@link Sandbox#startSecondInstallation} starts. */
+    String SECOND_INSTALLATION = "staging";
 
-    /** Precedes the name of a namespace in the {@link #TARGET}. */
-    String TARGET_PREFIX = "target-";
+    /** A namespace that only the second installation watches. Both may use its counterpart in the first target. */
+    String STAGING_NAMESPACE = "staging";
+
+    /** The namespace that the second installation sees as {@link #NAMESPACE}. */
+    String NAMESAKE_NAMESPACE = "lifecycle-twin";
 
     /** Starts a process of the application in an empty namespace, and resets the fakes. One is open at a time. */
     Sandbox open(long seed, Interceptor interceptor);
@@ -56,6 +60,26 @@ public interface Testbed {
 
     /** Surrounds what the operator does, on the operator's threads. */
     interface Interceptor {
+
+        /** Returns one that changes nothing. */
+        static Interceptor observing(Consumer<String> onSend) {
+            return new Interceptor() {
+                @Override
+                public @Nullable Fault beforeWrite(Write write) {
+                    return null;
+                }
+
+                @Override
+                public void onSend(String request) {
+                    onSend.accept(request);
+                }
+
+                @Override
+                public @Nullable Object call(MethodInvocation invocation) throws Throwable {
+                    return invocation.proceed();
+                }
+            };
+        }
 
         /** Called before a write or an external call. Returns the fault to inject at it. */
         @Nullable
@@ -118,8 +142,15 @@ public interface Testbed {
         /** Makes the API server reject the requests of later processes for the {@link #otherNamespace}. */
         void forbidOtherNamespace();
 
-        /** @param outage null to end that of the {@link #TARGET} */
-        void setTargetOutage(FailingTarget.@Nullable Outage outage);
+        /** @param outage null to end it */
+        void setTargetOutage(SimulatedTarget target, FailingTarget.@Nullable Outage outage);
+
+        /**
+         * Starts another installation of a {@link Program} with the same targets, and creates its namespaces. It has no faults of its own.
+         *
+         * @param onSend see {@link Interceptor#onSend}
+         */
+        void startSecondInstallation(Consumer<String> onSend);
 
         void stopOperator();
 

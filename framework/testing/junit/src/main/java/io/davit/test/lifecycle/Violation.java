@@ -33,6 +33,8 @@ final class Violation extends RuntimeException {
         TRUTHFUL_READY("Ready is never true falsely"),
         FOLLOWS_INPUTS("A write that a changed input explains is not taken for a loop"),
         NAMES_TARGET("A resource whose target is unavailable is not ready, and says why"),
+        MOVES_SAFELY("Objects leave a target only in a confirmed move, and once their successors are ready"),
+        SHARES_TARGETS("Two installations leave each other's objects in a target alone"),
         JOINS_AGAIN("A member that returns on a new volume joins again"),
         PACES("A resource that waits for its turn in a rollout keeps its workloads and their configuration"),
         WAITS_FOR_UPDATES("No resource waits because of an edit or a restart alone"),

@@ -10,7 +10,7 @@ import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.status.Readiness;
 import io.davit.test.lifecycle.ManagedSystems;
 import io.davit.test.lifecycle.Scenario;
-import io.davit.test.lifecycle.Testbed;
+import io.davit.test.lifecycle.SimulatedTarget;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -43,6 +43,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -271,7 +272,7 @@ public final class Bodies {
     }
 
     public String target(Call call) {
-        return Testbed.TARGET;
+        return Objects.requireNonNullElse(call.spec().region(), SimulatedTarget.FIRST.targetName());
     }
 
     public String account(Call call) {

@@ -4,6 +4,7 @@ import io.davit.operator.Disruption;
 import io.davit.operator.ExternalIdentity;
 import io.davit.operator.Resources;
 import io.davit.test.lifecycle.ManagedSystems;
+import io.davit.test.lifecycle.Scenario;
 import io.davit.test.lifecycle.Testbed;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Passes the calls of generated methods on to the systems that they manage. Those of the neighbors have no effect. */
+/** Passes the calls of generated methods on to the systems that they manage. Those of the neighbors and of a second installation have no effect. */
 final class FakeSystems implements ManagedSystems {
 
     private final Map<String, String> openAccounts;
@@ -131,6 +132,7 @@ final class FakeSystems implements ManagedSystems {
 
     private static boolean isJudged(Call call) {
         return Resources.name(call.sample()).equals(Bodies.RESOURCE_NAME)
-                && call.sample().getMetadata().getNamespace().equals(Testbed.NAMESPACE);
+                && call.sample().getMetadata().getNamespace().equals(Testbed.NAMESPACE)
+                && !call.sample().getMetadata().getLabels().containsKey(Scenario.SECOND_INSTALLATION_LABEL);
     }
 }

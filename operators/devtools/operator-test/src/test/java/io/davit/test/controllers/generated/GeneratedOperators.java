@@ -14,6 +14,7 @@ import io.davit.test.lifecycle.Coverage;
 import io.davit.test.lifecycle.Explorer;
 import io.davit.test.lifecycle.Scenario;
 import io.davit.test.lifecycle.Shrinker;
+import io.davit.test.lifecycle.SimulatedTarget;
 import io.davit.test.lifecycle.Style;
 import io.davit.test.lifecycle.Testbed;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -47,7 +48,7 @@ final class GeneratedOperators implements AutoCloseable {
 
     private static final int TOUR_SEEDS = SEEDS_PER_TOUR * BlueprintGenerator.CYCLE;
 
-    /** The first seeds with a target, one for each of its outages. */
+    /** The first seeds with a target, one for each of its outages and for each course of a move. */
     static final String TARGET_SEEDS = "65-68";
 
     /** The seeds that every change runs. */
@@ -201,10 +202,13 @@ final class GeneratedOperators implements AutoCloseable {
     private static List<ObjectNode> given(Blueprint blueprint) {
         ObjectNode secret =
                 manifest("v1", "Secret", Bodies.GIVEN_SECRET, "stringData", Map.of("value", "given-password"));
-        ObjectNode inTarget = secret.deepCopy();
-        inTarget.withObjectProperty("metadata").put("namespace", Testbed.TARGET_PREFIX + Testbed.NAMESPACE);
+
         List<ObjectNode> given = new ArrayList<>(List.of(secret));
-        blueprint.findTargetMethod().ifPresent(any -> given.add(inTarget));
+        for (SimulatedTarget target : SimulatedTarget.values()) {
+            ObjectNode inTarget = secret.deepCopy();
+            inTarget.withObjectProperty("metadata").put("namespace", target.prefix() + Testbed.NAMESPACE);
+            blueprint.findTargetMethod().ifPresent(any -> given.add(inTarget));
+        }
         if (blueprint.methods().stream().anyMatch(method -> method.form() == Form.FEED)) {
             given.add(manifest("v1", "ConfigMap", Scenario.BUSY_CONFIG_MAP, "data", Map.of("items", "0")));
         }

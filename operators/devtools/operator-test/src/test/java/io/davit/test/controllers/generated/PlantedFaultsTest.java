@@ -108,6 +108,7 @@ class PlantedFaultsTest {
                 Optional<String> finding = explore(
                         operators,
                         fault.file().startsWith("reconcile/placement/")
+                                        || fault.file().contains("Target")
                                 ? GeneratedOperators.TARGET_SEEDS
                                 : GeneratedOperators.SEEDS);
                 System.out.printf("%-32s %s%n", fault.name(), finding.orElse("not found"));

@@ -17,13 +17,15 @@ public class Sample extends CustomResource<Sample.Spec, Sample.Status> implement
      * @param extra whether the optional objects are wanted
      * @param typo the method whose result is rejected
      * @param badImage the method whose image cannot be pulled
+     * @param region the target, unless it is the first
      */
     public record Spec(
             int replicas,
             String version,
             boolean extra,
             @Nullable String typo,
-            @Nullable String badImage) {
+            @Nullable String badImage,
+            @Nullable String region) {
         /** The typo with which the resource cannot be deserialized. */
         static final String UNREADABLE = "unreadable";
 

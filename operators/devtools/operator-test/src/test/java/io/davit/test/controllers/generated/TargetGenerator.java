@@ -22,10 +22,9 @@ final class TargetGenerator {
         // The first is pruned by some specs, and the second must not be while the first is unknown.
         methods.add(method("remote", Form.OPTIONAL_SECRET).in(REGION));
         methods.add(method("local", Form.OPTIONAL_SECRET, new Parameter("Optional<Secret>", "remote")));
-        if (dice.percent(60)) {
-            methods.add(method("server", Form.DEPLOYMENT, new Parameter("@RestartOnChange Optional<Secret>", "local"))
-                    .in(REGION));
-        }
+        // A move must wait for this one.
+        methods.add(method("server", Form.DEPLOYMENT, new Parameter("@RestartOnChange Optional<Secret>", "local"))
+                .in(REGION));
         return new Blueprint(operator.attribute(), List.copyOf(methods), operator.replicas());
     }
 

@@ -1,0 +1,92 @@
+package io.davit.test.lifecycle;
+
+import io.davit.test.lifecycle.Violation.Promise;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Checks that objects leave a target only in a confirmed move, and after their successors. */
+final class MoveCheck {
+
+    private final NamespaceState state;
+    private final Predicate<String> isWanted;
+
+    /** The selected target, and an earlier one on which the operator may still be acting. */
+    private final Set<SimulatedTarget> selected = EnumSet.of(SimulatedTarget.FIRST);
+
+    /** The targets that the resource may leave. */
+    private final Set<SimulatedTarget> confirmed = EnumSet.noneOf(SimulatedTarget.class);
+
+    /** The objects that have existed since the last confirmation, and have been ready if the resource waits for that. */
+    private final Set<String> successors = new HashSet<>();
+
+    /** @param isWanted tests whether the spec asks for the object with this ID in a fresh installation */
+    MoveCheck(NamespaceState state, Predicate<String> isWanted) {
+        this.state = state;
+        this.isWanted = isWanted;
+    }
+
+    /** Call it after the state has applied the fact. */
+    void accept(Journal.Fact fact) {
+        switch (fact) {
+            case Journal.Stored write -> {
+                selected.add(state.selectedTarget());
+                noteSuccessor(write.object());
+                if (write.after() == null && state.isResource(write.object())) {
+                    confirmed.clear();
+                }
+            }
+            case Journal.CaughtUp ignored -> selected.retainAll(Set.of(state.selectedTarget()));
+            case Journal.MoveConfirmed(SimulatedTarget from) -> {
+                if (confirmed.isEmpty()) {
+                    successors.clear();
+                    state.all().forEach(this::noteSuccessor);
+                }
+                confirmed.add(from);
+            }
+            // A confirmation counts once. One for leaving the selected target is still unused.
+            case Journal.Idle ignored
+            when selected.size() == 1 && state.all().anyMatch(it -> state.isResource(it) && it.isReady()) ->
+                confirmed.retainAll(selected);
+            default -> {}
+        }
+    }
+
+    private void noteSuccessor(StoredObject object) {
+        boolean awaited = (object.is(Deployment.class) || object.is(Pod.class))
+                && state.methodOf(object)
+                        .filter(step -> step.desiredAnnotation().awaited() && !state.hasReadinessMethod(step))
+                        .isPresent();
+        if (!awaited || object.isReady()) {
+            successors.add(object.id());
+        }
+    }
+
+    /** Returns whether a confirmed move explains the deletion of an object. */
+    boolean isLeaving(StoredObject object) {
+        return object.target()
+                .filter(target -> confirmed.contains(target) && selected.contains(target.other()))
+                .isPresent();
+    }
+
+    /** Checks a deletion by the operator, while the resource remains. A Job may expire by itself. */
+    void checkDeletion(StoredObject object) {
+        SimulatedTarget target = object.target().orElse(null);
+        if (target == null
+                || selected.contains(target)
+                || state.methodOf(object).isEmpty()
+                || object.is(Job.class)) {
+            return;
+        }
+        if (!confirmed.contains(target)) {
+            throw new Violation(Promise.MOVES_SAFELY, object.id() + " was deleted without a confirmation");
+        }
+        if (isWanted.test(object.freshId()) && !successors.contains(object.idIn(target.other()))) {
+            throw new Violation(Promise.MOVES_SAFELY, object.id() + " was deleted before its successor was ready");
+        }
+    }
+}
