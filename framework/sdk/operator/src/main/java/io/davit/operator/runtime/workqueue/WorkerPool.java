@@ -52,7 +52,15 @@ public final class WorkerPool {
     /** Queues an action for an object, outside of any work queue. */
     public void submit(String controller, Key object, Runnable action) {
         FairQueue.Flow flow = new FairQueue.Flow(controller, Objects.toString(object.namespace(), ""));
-        add(flow, action, false, action);
+        add(flow, new Submission(object, action), false, action);
+    }
+
+    /** Distinguishes the actions for one object. Its text names the thread, so it must be the same in each run of a simulation. */
+    private record Submission(Key object, Runnable action) {
+        @Override
+        public String toString() {
+            return object.toString();
+        }
     }
 
     /** Promotes a changed resource from the backlog to normal priority. */
