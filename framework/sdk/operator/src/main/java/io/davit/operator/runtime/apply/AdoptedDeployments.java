@@ -12,7 +12,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * annotations change, although its status still describes its spec.
  */
 public final class AdoptedDeployments {
-    private final Map<String, Long> generationByUid = new ConcurrentHashMap<>();
+    /** Consecutive generations with the same spec. */
+    private record Generations(long first, long last) {}
+
+    private final Map<String, Generations> generationsByUid = new ConcurrentHashMap<>();
 
     /** Records the generation that an adoption has caused, unless an admission webhook has changed the spec too. */
     void record(HasMetadata before, HasMetadata after) {
@@ -22,8 +25,13 @@ public final class AdoptedDeployments {
                         former.getMetadata().getGeneration(),
                         adopted.getMetadata().getGeneration())
                 && former.getSpec().equals(adopted.getSpec())) {
-            generationByUid.put(
-                    adopted.getMetadata().getUid(), adopted.getMetadata().getGeneration());
+            generationsByUid.merge(
+                    adopted.getMetadata().getUid(),
+                    new Generations(
+                            adopted.getMetadata().getGeneration() - 1,
+                            adopted.getMetadata().getGeneration()),
+                    (earlier, next) ->
+                            earlier.last() == next.first() ? new Generations(earlier.first(), next.last()) : next);
         }
     }
 
@@ -31,18 +39,18 @@ public final class AdoptedDeployments {
     public HasMetadata withoutAdoption(HasMetadata object) {
         if (!(object instanceof Deployment deployment)
                 || deployment.getStatus() == null
-                || !(generationByUid.get(deployment.getMetadata().getUid()) instanceof Long adopted)) {
+                || !(generationsByUid.get(deployment.getMetadata().getUid()) instanceof Generations adopted)) {
             return object;
         }
-        if (adopted.equals(deployment.getMetadata().getGeneration())
-                && !adopted.equals(deployment.getStatus().getObservedGeneration())) {
+        long observed = Objects.requireNonNullElse(deployment.getStatus().getObservedGeneration(), 0L);
+        if (Objects.equals(deployment.getMetadata().getGeneration(), adopted.last()) && observed < adopted.last()) {
             return new DeploymentBuilder(deployment)
                     .editMetadata()
-                    .withGeneration(adopted - 1)
+                    .withGeneration(Math.max(adopted.first(), observed))
                     .endMetadata()
                     .build();
         }
-        generationByUid.remove(deployment.getMetadata().getUid());
+        generationsByUid.remove(deployment.getMetadata().getUid());
         return object;
     }
 }

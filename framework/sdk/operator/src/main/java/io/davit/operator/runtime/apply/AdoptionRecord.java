@@ -42,13 +42,9 @@ public record AdoptionRecord(ApiClient api, String operatorName) {
         }
     }
 
-    /** Repeats the annotations in a manifest, which would otherwise remove those that came back with a second takeover. */
-    void keepIn(ObjectNode metadata, HasMetadata live) {
-        for (String suffix : List.of(MANAGER, CHECKSUM, TEMPLATE_ANNOTATIONS)) {
-            find(live, suffix)
-                    .ifPresent(
-                            value -> metadata.withObjectProperty("annotations").put(operatorName + suffix, value));
-        }
+    /** The annotation with the digest of the desired pod template, for as long as a workload keeps the adopted one. */
+    public String templateDigestKey() {
+        return operatorName + "/adopted-template";
     }
 
     Optional<String> formerManagerOf(HasMetadata object) {

@@ -13,6 +13,7 @@ import io.davit.operator.runtime.informer.InformerCache;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.List;
@@ -142,6 +143,10 @@ public final class Applier {
             deletions.removedFields(desired.resource(), live, takeover.fields());
         }
 
+        if (live instanceof Deployment
+                && ownership.adoptionRecord().templateAnnotationsOf(live).isPresent()) {
+            ownership.adoptedDeployments().record(live, response);
+        }
         boolean same = response.getMetadata()
                 .getResourceVersion()
                 .equals(live.getMetadata().getResourceVersion());

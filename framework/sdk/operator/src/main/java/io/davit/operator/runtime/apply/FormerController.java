@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Recognizes the objects and fields that an earlier implementation of an operator wrote for a resource. */
@@ -88,11 +87,11 @@ final class FormerController {
      * have had it handed back.
      */
     static Predicate<ManagedFieldsEntry> returnedFieldsFilter(
-            ObjectMeta object, HasMetadata resource, List<String> formerManagers, OwnershipMetadata metadata) {
-        List<ManagedFieldsEntry> handedBack = FieldManagers.ofAnnotation(object, metadata.originAnnotationKey());
-        Set<String> names = Stream.ofNullable(object.getManagedFields())
-                .flatMap(List::stream)
-                .filter(entry -> managesOwnerReference(entry, resource) || handedBack.contains(entry))
+            List<ManagedFieldsEntry> entries, HasMetadata resource, List<String> formerManagers, String operatorName) {
+        boolean handedBack = entries.stream()
+                .noneMatch(entry -> operatorName.equals(entry.getManager()) && "Apply".equals(entry.getOperation()));
+        Set<String> names = entries.stream()
+                .filter(entry -> handedBack || managesOwnerReference(entry, resource))
                 .map(ManagedFieldsEntry::getManager)
                 .filter(name -> name != null && formerManagers.contains(name))
                 .collect(Collectors.toSet());

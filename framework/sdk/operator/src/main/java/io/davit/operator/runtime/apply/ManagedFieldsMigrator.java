@@ -46,6 +46,21 @@ public record ManagedFieldsMigrator(ApiClient api, String operatorName, String s
                 .map(merged -> rewriteEntries(entries, merged));
     }
 
+    /** Moves fields from the merged entry of a transfer to an Update entry of another manager. */
+    static ArrayNode withhold(ArrayNode transferred, List<FieldPath> fields, String manager) {
+        if (!fields.isEmpty()) {
+            ObjectNode merged = (ObjectNode) transferred.required(transferred.size() - 1);
+            ObjectNode entry = merged.deepCopy().put("manager", manager).put("operation", "Update");
+            ObjectNode withheld = entry.putObject("fieldsV1");
+            for (FieldPath field : fields) {
+                removeField(merged.withObjectProperty("fieldsV1"), field.elements());
+                mergeFieldSets(withheld, field.toFieldSet());
+            }
+            transferred.add(entry);
+        }
+        return transferred;
+    }
+
     private boolean isOperatorEntry(ManagedFieldsEntry entry) {
         return operatorName.equals(entry.getManager()) && "Apply".equals(entry.getOperation());
     }

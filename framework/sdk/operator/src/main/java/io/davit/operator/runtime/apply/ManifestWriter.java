@@ -60,9 +60,6 @@ final class ManifestWriter {
         ownershipMetadata.location().requireAllowed(key);
         ownershipMetadata.desiredLabels(resource, settings).forEach(metadata.withObjectProperty("labels")::put);
         applyAnnotations(metadata, ownershipMetadata.desiredAnnotations(key, resource, settings, existing));
-        if (existing != null) {
-            new AdoptionRecord(api, ownershipMetadata.operatorName()).keepIn(metadata, existing);
-        }
         if (settings.isOwned()) {
             metadata.set("ownerReferences", withController(metadata.path("ownerReferences"), resource));
         } else if (ownershipMetadata.location() instanceof Location.InTarget

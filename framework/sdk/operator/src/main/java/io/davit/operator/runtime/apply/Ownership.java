@@ -104,9 +104,12 @@ public final class Ownership {
     public boolean needsAdoption(HasMetadata object, HasMetadata resource, ComponentSettings settings) {
         return !object.isMarkedForDeletion()
                 && !ownershipMetadata.isOwnedByDeletedResource(object, resource)
-                && (!buildMetadataPatch(object, resource, settings).isEmpty()
-                        || ObservedMeta.otherAppliersOf(object).stream()
-                                .anyMatch(manager -> formerManagersOf(object).contains(manager)));
+                && (!buildMetadataPatch(object, resource, settings).isEmpty() || hasFormerApplier(object));
+    }
+
+    private boolean hasFormerApplier(HasMetadata object) {
+        return ObservedMeta.otherAppliersOf(object).stream()
+                .anyMatch(manager -> formerManagersOf(object).contains(manager));
     }
 
     /** Returns the names under which the former implementation may write the object, the likeliest first. */
@@ -117,7 +120,7 @@ public final class Ownership {
                 .toList();
     }
 
-    private AdoptionRecord adoptionRecord() {
+    AdoptionRecord adoptionRecord() {
         return new AdoptionRecord(api, ownershipMetadata.operatorName());
     }
 
@@ -140,8 +143,7 @@ public final class Ownership {
             requireOwnerUnchanged(resource);
         }
         String version = object.getMetadata().getResourceVersion();
-        if (ownershipMetadata.isUnmanaged(object)
-                || !ObservedMeta.otherAppliersOf(object).isEmpty()) {
+        if (ownershipMetadata.isUnmanaged(object) || hasFormerApplier(object)) {
             takeOver(object, resource, metadata);
         }
         if (metadata.isEmpty()) {
@@ -172,7 +174,8 @@ public final class Ownership {
         boolean unmanaged = ownershipMetadata.isUnmanaged(object);
         Predicate<ManagedFieldsEntry> isFormer = unmanaged
                 ? FormerController.managedFieldsFilter(live, resource, formerFieldManagers)
-                : FormerController.returnedFieldsFilter(live, resource, formerManagersOf(object), ownershipMetadata);
+                : FormerController.returnedFieldsFilter(
+                        entries, resource, formerManagersOf(object), ownershipMetadata.operatorName());
         Optional<ArrayNode> transferred = new ManagedFieldsMigrator(api, ownershipMetadata.operatorName(), "")
                 .transferFieldOwnership(entries, isFormer);
         transferred.ifPresent(result -> metadata.set("managedFields", result));
@@ -219,8 +222,24 @@ public final class Ownership {
             return new ManagedFieldsMigrator(api, manager, subresource)
                     .transferFieldOwnership(
                             entries, entry -> ownershipMetadata.operatorName().equals(entry.getManager()))
+                    .map(result -> subresource.isEmpty()
+                            ? ManagedFieldsMigrator.withhold(result, marksOf(live), ownershipMetadata.operatorName())
+                            : result)
                     .map(result -> replaceManagedFields(object, live, result));
         });
+    }
+
+    /** The operator's own labels and annotations stay, because their removal would give a Deployment a new generation. */
+    private List<FieldPath> marksOf(ObjectMeta object) {
+        JsonNode metadata = api.valueTree(object);
+        return Stream.of("labels", "annotations")
+                .flatMap(field -> metadata.path(field)
+                        .propertyStream()
+                        .map(Map.Entry::getKey)
+                        .filter(key -> key.startsWith(ownershipMetadata.operatorName() + "/")
+                                && !key.equals(adoptionRecord().templateDigestKey()))
+                        .map(key -> new FieldPath(List.of("f:metadata", "f:" + field, "f:" + key))))
+                .toList();
     }
 
     private Optional<ObjectMeta> fetchMetadata(HasMetadata object) {
@@ -279,7 +298,8 @@ public final class Ownership {
                     }
                 });
         boolean isCollectable = ownershipMetadata.isOwnedBy(object, resource)
-                || (ownershipMetadata.isUnmanaged(object) && FormerController.hasReferenceTo(object, resource));
+                || ((ownershipMetadata.isUnmanaged(object) || hasFormerApplier(object))
+                        && FormerController.hasReferenceTo(object, resource));
         if (settings.keep() ? isCollectable : settings.isOwned() && !ownershipMetadata.isOwnedBy(object, resource)) {
             List<OwnerReference> owners = new ArrayList<>(OwnershipMetadata.ownerReferences(object));
             owners.removeIf(

@@ -89,6 +89,27 @@ class TakeoverTest {
         }
     }
 
+    @Operator(name = "sites", selector = "!former", formerFieldManagers = "reconciler")
+    record Keepers() {
+        @Desired(keep = true)
+        Secret login(Site site, Optional<Secret> login) {
+            return login.orElseGet(() -> secret("generated"));
+        }
+    }
+
+    @Operator(name = "sites", selector = "!former", formerFieldManagers = "reconciler")
+    record Servers() {
+        @Related
+        Ref<Secret> db(Site site) {
+            return Ref.to("db");
+        }
+
+        @Desired
+        Deployment server(Site site, @RestartOnChange Secret db) {
+            return deployment(site);
+        }
+    }
+
     @RegisterExtension
     final TestNamespace namespace = new TestNamespace();
 
@@ -216,6 +237,35 @@ class TakeoverTest {
         operator.settle("a");
 
         assertThat(variables()).containsExactly("second");
+    }
+
+    @Test
+    void keptObjectLosesItsOwnerReferenceAtEachTakeover() {
+        operator.start(new Keepers());
+        for (int takeover = 0; takeover < 2; takeover++) {
+            applyAsFormer(secret("from-before"));
+            namespace.patch(Site.class, "a", "metadata: {labels: null}");
+            operator.reconcileOrRetry("a");
+            operator.settle("a");
+            assertThat(namespace.get(Secret.class, "a").getMetadata().getOwnerReferences())
+                    .isEmpty();
+            namespace.patch(Site.class, "a", "metadata: {labels: {former: 'yes'}}");
+            operator.finish("a");
+        }
+    }
+
+    @Test
+    void aDeploymentStaysReadyThroughItsTakeover() {
+        namespace.setAvailable("a", true);
+        namespace.patch(Site.class, "a", "metadata: {labels: null}");
+
+        operator.start(new Servers());
+        operator.reconcileOrRetry("a");
+        operator.settle("a");
+
+        assertThat(namespace.get(Deployment.class, "a").getMetadata().getGeneration())
+                .isEqualTo(3);
+        assertThat(namespace.condition("a", "Ready")).startsWith("True");
     }
 
     @Test

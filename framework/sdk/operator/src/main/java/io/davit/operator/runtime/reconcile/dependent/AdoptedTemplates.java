@@ -37,7 +37,7 @@ record AdoptedTemplates(ApiClient api, OwnershipMetadata metadata) {
         if (!tree.at(TEMPLATE_ANNOTATIONS).has(checksumKey) || liveAnnotations.has(checksumKey)) {
             return desired;
         }
-        String digestKey = metadata.operatorName() + "/adopted-template";
+        String digestKey = adoption().templateDigestKey();
         String digest = HexFormat.of().toHexDigits(Digest.compute(tree.at("/spec/template")));
         boolean unchanged = Annotations.get(live, digestKey)
                 .map(digest::equals)
