@@ -17,11 +17,14 @@ public final class UncachedMetadataReader {
         return "metadata.name=" + name.replaceAll("[\\\\,=]", "\\\\$0");
     }
 
+    /** Returns the path of a list that has only this object. */
+    public static String listPath(Kind<?> kind, @Nullable String namespace, String name) {
+        return kind.path(namespace) + "?fieldSelector=" + URLEncoder.encode(nameSelector(name), StandardCharsets.UTF_8);
+    }
+
     /** Returns the object's metadata; empty if it does not exist. */
     public static Optional<ObjectMeta> fetch(ApiClient api, Kind<?> kind, @Nullable String namespace, String name) {
-        String selector = nameSelector(name);
-        String path = kind.path(namespace) + "?fieldSelector=" + URLEncoder.encode(selector, StandardCharsets.UTF_8);
-        return api.list(path, PartialObjectMetadata.class).items().stream()
+        return api.list(listPath(kind, namespace, name), PartialObjectMetadata.class).items().stream()
                 .map(PartialObjectMetadata::getMetadata)
                 .findFirst();
     }

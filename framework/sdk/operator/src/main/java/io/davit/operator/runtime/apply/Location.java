@@ -126,8 +126,8 @@ public sealed interface Location {
             if (!contains(object)) {
                 throw new Stalled(
                         "NamespaceNotAllowed",
-                        "the operator may not use the namespace %s of the target %s; an administrator sets its namespaces in davit.operator.targets.%s"
-                                .formatted(enclosingNamespace(object), name, name));
+                        "the operator may not use the namespace %s of the target %s; an administrator can add it to the target's namespaces"
+                                .formatted(enclosingNamespace(object), name));
             }
         }
 

@@ -1,5 +1,7 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.davit.operator.runtime.api.Kind;
 import io.davit.model.selector.LabelSelector;
 import io.davit.operator.cache.Key;
 import io.davit.operator.cache.ObjectChange;
@@ -104,9 +106,14 @@ record ResourceReconciler(
     /** An edit explains a conflict, and its event starts the next attempt at once. */
     private boolean wasEdited(HasMetadata read) {
         Key key = Key.of(read);
-        return api.find(resources.scope().kind(), key.namespace(), key.name())
-                .filter(live -> EventMapper.triggersReconcile(new ObjectChange<>(read, live)))
-                .isPresent();
+        Kind<HasMetadata> kind = resources.scope().kind();
+        try {
+            // The operator may list its resources without the permission to get one.
+            return api.list(UncachedMetadataReader.listPath(kind, key.namespace(), key.name()), kind.type()).items().stream()
+                    .anyMatch(live -> EventMapper.triggersReconcile(new ObjectChange<>(read, live)));
+        } catch (KubernetesClientException e) {
+            return false; // the conflict is reported
+        }
     }
 
     /** What has cost this replica the Lease has usually broken its watches too, and they reconnect with backoff. */
