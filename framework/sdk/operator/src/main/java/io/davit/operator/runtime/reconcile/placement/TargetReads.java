@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.placement;
 
+import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.operator.cache.Key;
@@ -12,8 +13,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
 import java.net.HttpURLConnection;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -34,11 +33,7 @@ public record TargetReads(Placements placements) {
             try {
                 return clientFor(current, method);
             } catch (Waiting e) {
-                boolean unavailable = e.reason().equals("TargetUnavailable");
-                throw failure(
-                        resource,
-                        unavailable ? HttpURLConnection.HTTP_UNAVAILABLE : HttpURLConnection.HTTP_CONFLICT,
-                        String.valueOf(e.getMessage()));
+                throw failure(resource, HttpURLConnection.HTTP_UNAVAILABLE, String.valueOf(e.getMessage()));
             } catch (Stalled e) {
                 throw failure(resource, HttpURLConnection.HTTP_CONFLICT, String.valueOf(e.getMessage()));
             }
@@ -49,8 +44,8 @@ public record TargetReads(Placements placements) {
     private Optional<? extends HasMetadata> fetch(HasMetadata resource) {
         Kind<? extends HasMetadata> kind = Kind.of(placements.plan().resource());
         Key key = Key.of(resource);
-        String query = "?fieldSelector=" + URLEncoder.encode("metadata.name=" + key.name(), StandardCharsets.UTF_8);
-        return placements.home().api().list(kind.path(key.namespace()) + query, kind.type()).items().stream()
+        String path = UncachedMetadataReader.listPath(kind, key.namespace(), key.name());
+        return placements.home().api().list(path, kind.type()).items().stream()
                 .filter(each -> each.getMetadata()
                         .getUid()
                         .equals(resource.getMetadata().getUid()))
