@@ -1,6 +1,5 @@
 package io.davit.e2e.kubernetes;
 
-import org.junit.jupiter.api.AfterEach;
 import static io.davit.e2e.Terminal.quote;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,7 +132,9 @@ class TargetsIT {
         try (RunningCommand _ = start("production", target("eu"))) {
             user().kubectl("create -f " + backup);
             user().awaitCondition("kept", "TargetUnavailable", "another copy of the installation production");
-            user().kubectl(guide.commandContaining("davit.io/term").replace("kubectl ", "").replace("-n shop", "-n " + heartbeatNamespace()));
+            user().kubectl(guide.commandContaining("davit.io/term")
+                    .replace("kubectl ", "")
+                    .replace("-n shop", "-n " + heartbeatNamespace()));
             user().awaitReady("kept");
             awaitMetric("davit_operator_target_unknown_objects", "eu", 0);
             assertThat(objectsOf("kept", "eu-default")).isEqualTo(objects);
@@ -299,7 +301,9 @@ class TargetsIT {
     }
 
     private String heartbeatNamespace() throws IOException, InterruptedException {
-        return user().kubectl("get leases --all-namespaces --field-selector metadata.name=davit-targets -o jsonpath={..metadata.namespace}").strip();
+        return user().kubectl(
+                        "get leases --all-namespaces --field-selector metadata.name=davit-targets -o jsonpath={..metadata.namespace}")
+                .strip();
     }
 
     private void awaitDeleted(String app) {

@@ -1,13 +1,12 @@
 package io.davit.operator.runtime.reconcile;
 
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.davit.operator.runtime.api.Kind;
 import io.davit.model.selector.LabelSelector;
 import io.davit.operator.cache.Key;
 import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Causes;
+import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.event.CredentialRedactor;
@@ -30,6 +29,7 @@ import io.davit.operator.runtime.status.StatusWrite;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -109,7 +109,10 @@ record ResourceReconciler(
         Kind<HasMetadata> kind = resources.scope().kind();
         try {
             // The operator may list its resources without the permission to get one.
-            return api.list(UncachedMetadataReader.listPath(kind, key.namespace(), key.name()), kind.type()).items().stream()
+            return api
+                    .list(UncachedMetadataReader.listPath(kind, key.namespace(), key.name()), kind.type())
+                    .items()
+                    .stream()
                     .anyMatch(live -> EventMapper.triggersReconcile(new ObjectChange<>(read, live)));
         } catch (KubernetesClientException e) {
             return false; // the conflict is reported

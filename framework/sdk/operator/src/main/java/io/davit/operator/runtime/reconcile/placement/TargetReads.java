@@ -1,12 +1,12 @@
 package io.davit.operator.runtime.reconcile.placement;
 
-import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ClientVariant;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
