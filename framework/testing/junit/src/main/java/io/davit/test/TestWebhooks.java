@@ -2,7 +2,6 @@ package io.davit.test;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -39,8 +38,7 @@ record TestWebhooks(TestSettings settings, String configurationName, Map<String,
         if (address.port() != 0) {
             properties.put("davit.webhook.port", address.port());
         }
-        properties.put(
-                "davit.webhook.start-timeout", Collections.min(List.of(settings.timeout(), REGISTRATION_TIMEOUT)));
+        properties.put("davit.webhook.start-timeout", REGISTRATION_TIMEOUT);
     }
 
     /** Skips CRDs that the tests did not install, because a conversion webhook applies to the whole cluster. */
