@@ -154,6 +154,13 @@ record ResourceReconciler(
         if (objects.placements().isConnecting(resource)) {
             return RETRY_WHEN_CONNECTED;
         }
+        if (objects.placements().findOtherCopy(resource).orElse(null) instanceof Problem otherCopy) {
+            statusWriter
+                    .write(resource, null, List.of(), List.of(otherCopy), now)
+                    .updated()
+                    .ifPresent(resources::wrote);
+            return new ReconcileResult.Completed(resource, Map.of(), Report.of(otherCopy), false);
+        }
         MethodStates methods = bindState(resource);
         if (methods == null) {
             return RETRY_WITH_BACKOFF;

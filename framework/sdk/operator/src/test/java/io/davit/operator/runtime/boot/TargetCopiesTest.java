@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,7 +35,38 @@ class TargetCopiesTest extends TargetFixture {
                         "{\"metadata\": {\"annotations\": {\"davit.io/term\": \"1\"}}}");
     }
 
+    private void rewindTo(Lease earlier) {
+        stop();
+        earlier.getMetadata().setResourceVersion(null);
+        home.client().resource(earlier).update();
+    }
+
     @Test
+    void aCloneRunsNoCleanupAndCanRetain() {
+        start(TargetMovesTest.Databases.class);
+        createReady("a", "eu");
+        Lease cloned = heartbeats(home).require();
+        start(TargetMovesTest.Databases.class);
+        createReady("b", "eu");
+        rewindTo(cloned);
+        start(TargetMovesTest.Databases.class);
+        awaitCondition("a", "another copy");
+        Map<String, String> databases = bean(TargetMovesTest.Databases.class).passwords;
+        assertThat(databases).isEmpty();
+        databases.put("a", passwordOf(eu, "a"));
+
+        site("a").delete();
+        awaitCondition("a", "another copy");
+        awaitIdle();
+        annotate("a", "davit.io/deletion-policy", "Retain");
+
+        awaitDeleted("a");
+        assertThat(databases).containsOnlyKeys("a");
+        assertThat(textOf(eu, "a")).isEqualTo("first");
+    }
+
+    @Test
+    @Tag("slow")
     void aCloneChangesNothingUntilItReplacesTheOriginal(CapturedOutput log) {
         start(Sites.class);
         createReady("a", "eu");
@@ -42,9 +74,7 @@ class TargetCopiesTest extends TargetFixture {
         start(Sites.class);
         patch("a", "{'spec': {'image': 'original'}}");
         awaitReady("a");
-        stop();
-        cloned.getMetadata().setResourceVersion(null);
-        home.client().resource(cloned).update();
+        rewindTo(cloned);
         patch("a", "{'spec': {'image': 'clone'}}");
 
         start(Sites.class);
@@ -89,6 +119,30 @@ class TargetCopiesTest extends TargetFixture {
                 assertThat(passwordOf(eu, "a")).isEqualTo(password);
             }
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void aRecoveryFromBeforeAMoveCreatesNothingWhileOneTargetIsStillFencedOff() {
+        start(Sites.class);
+        createReady("a", "eu");
+        Site saved = site("a").require();
+        patch("a", "{'spec': {'note': 'us'}}");
+        confirmMove("a", "TargetChanged");
+        awaitReady("a");
+        stop();
+        lose("a");
+        restore(saved);
+        Lease received = us.client().leases().withName("davit-installations").require();
+        received.getMetadata().getAnnotations().replaceAll((key, heartbeat) -> "0/1000");
+        us.client().resource(received).update();
+
+        start(Sites.class);
+
+        awaitCondition("a", "has yet to look for the objects in another target");
+        raiseTerm(home);
+        awaitCondition("a", "SecondCopy");
+        assertThat(textOf(eu, "a")).isNull();
     }
 
     @Test

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The operator stores each {@link Heartbeat} with its resources before it sends it to the target. A target that has a
  * later one has therefore received it from another store. That holds however the copy was made: from a snapshot, a disk, a
- * database or a backup of the resources. Only the thread of the target's connection uses this class.
+ * database or a backup of the resources. Only the thread of the target's connection changes this object.
  */
 final class InstallationFence {
 
@@ -41,6 +41,7 @@ final class InstallationFence {
 
     private final TargetRuntime runtime;
     private final AnnotatedLease homeLease;
+    private volatile @Nullable String refusal;
     private boolean verifiedOnce;
     private long renewedAt;
     private @Nullable String lastWarning;
@@ -63,6 +64,22 @@ final class InstallationFence {
         }
         verifiedOnce = true;
         send(session, reading);
+        if (reading.received().count() > 0
+                && (refusal != null
+                        || reading.sent().term() > reading.received().term())) {
+            // The copy that this one replaces stops when it finds the heartbeat.
+            runtime.home().platform().sleep(INTERVAL.plus(INTERVAL.dividedBy(2)));
+        }
+    }
+
+    /** Must follow {@link #verify}, once the session is visible to the resources. */
+    void admit() {
+        refusal = null;
+    }
+
+    /** Returns why this copy must not act, if another one has used the target. An outage does not change that. */
+    Optional<String> refusal() {
+        return Optional.ofNullable(refusal);
     }
 
     /**
@@ -119,9 +136,10 @@ final class InstallationFence {
                                 homeLease.namespace(),
                                 TERM_ANNOTATION,
                                 received.term() + 1));
-        return new IllegalStateException(
+        refusal =
                 "another copy of the installation %s has used it; the operator's log tells an administrator how to replace that copy with this one"
-                        .formatted(place.installation()));
+                        .formatted(place.installation());
+        return new IllegalStateException(refusal);
     }
 
     private void send(TargetSession session, Reading first) {

@@ -7,6 +7,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.Location;
+import io.davit.operator.runtime.reconcile.step.DeletionPolicy;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
@@ -135,6 +136,30 @@ public record Placements(
         }
     }
 
+    /**
+     * Returns a problem if another copy of the installation manages the resource in one of its targets. The resource's
+     * external resources are then that copy's too, so no method may run.
+     */
+    public Optional<Problem> findOtherCopy(HasMetadata resource) {
+        if (!plan.hasTargets() || (resource.isMarkedForDeletion() && DeletionPolicy.isRetain(resource))) {
+            return Optional.empty();
+        }
+        try {
+            return annotation.read(resource).values().stream()
+                    .flatMap(placement -> connections.find(placement.target()).stream())
+                    .flatMap(connection ->
+                            connection.refusal().map(reason -> unavailable(connection.name(), reason)).stream())
+                    .findFirst()
+                    .map(waiting -> Failure.of(resource, "target", waiting).problem());
+        } catch (Stalled invalid) {
+            return Optional.empty(); // the reconciliation reports it
+        }
+    }
+
+    private static Waiting unavailable(String target, String reason) {
+        return new Waiting("TargetUnavailable", "the target %s is unavailable: %s".formatted(target, reason));
+    }
+
     /** Adds the target's name to what the methods with objects in a target have reported. */
     public Report nameTargets(Report report, StepScope scope) {
         if (!plan.hasTargets()) {
@@ -182,8 +207,7 @@ public record Placements(
             case Availability.Connecting ignored ->
                 throw new Waiting(Problem.PROGRESSING, "the operator is connecting to the target " + target)
                         .retryAfter(Duration.ofSeconds(1));
-            case Availability.Unavailable(String reason) ->
-                throw new Waiting("TargetUnavailable", "the target %s is unavailable: %s".formatted(target, reason));
+            case Availability.Unavailable(String reason) -> throw unavailable(target, reason);
         };
     }
 

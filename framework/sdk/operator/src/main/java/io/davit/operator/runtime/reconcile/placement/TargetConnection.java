@@ -122,6 +122,11 @@ final class TargetConnection implements AutoCloseable {
         return !opened.location().equals(target.location());
     }
 
+    /** See {@link InstallationFence#refusal}. */
+    Optional<String> refusal() {
+        return fence.flatMap(InstallationFence::refusal);
+    }
+
     /** Returns whether the objects of a resource are known, and enqueues the resource when that changes. */
     Availability availabilityFor(Key resource) {
         users.add(resource);
@@ -211,6 +216,7 @@ final class TargetConnection implements AutoCloseable {
     private void supervise(TargetSession opened, String configVersion) throws InterruptedException {
         session = opened;
         withoutSession = Availability.CONNECTING;
+        fence.ifPresent(InstallationFence::admit);
         try {
             var unused = opened.start(this::enqueueUsers).thenRun(this::wakeUp);
             long probedAt = platform.nanoTime();

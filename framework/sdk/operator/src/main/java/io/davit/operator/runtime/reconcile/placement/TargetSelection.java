@@ -3,6 +3,7 @@ package io.davit.operator.runtime.reconcile.placement;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.step.DeletionPolicy;
 import io.davit.operator.runtime.reconcile.step.Failure;
@@ -10,7 +11,9 @@ import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -47,6 +50,9 @@ public record TargetSelection(Placements placements) {
         if (!certain && !wanted.equals(stored.get(step.name()))) {
             throw new Waiting("Waiting", "the target is not chosen while an input is unknown or the spec is invalid");
         }
+        if (stored.containsKey(step.name())) {
+            awaitOtherTargets(step, session, resource);
+        }
         Map<String, Placement> next =
                 new TreeMap<>(wanted.equals(stored.get(step.name())) ? stored : placements.of(resource));
         Placement recorded = next.put(step.name(), wanted);
@@ -80,6 +86,22 @@ public record TargetSelection(Placements placements) {
             }
         }
         return result;
+    }
+
+    /** A resource that has no objects where it has recorded them may have been restored from before a move. */
+    private void awaitOtherTargets(Step step, TargetSession session, HasMetadata resource) {
+        for (TargetConnection other : placements.connections().all()) {
+            if ((other.availability() instanceof Availability.Connecting
+                            || other.refusal().isPresent())
+                    && placements
+                            .plan()
+                            .steps(Role.DESIRED)
+                            .anyMatch(each -> each.targetMethod().equals(step.name()))
+                    && session.objectsOf(step, resource).findAny().isEmpty()) {
+                throw new Waiting(Problem.PROGRESSING, "the operator has yet to look for the objects in another target")
+                        .retryAfter(Duration.ofSeconds(5));
+            }
+        }
     }
 
     /** Returns the entry for the former placement; empty if its objects are abandoned. */
