@@ -8,6 +8,8 @@ import io.davit.e2e.Guide;
 import io.davit.e2e.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -49,13 +51,14 @@ class HelmUpgradeIT {
         terminal.run("echo %s | kubectl apply -f -"
                 .formatted(quote(Guide.readPage("backup.md").yamlContaining("kind: Backup\n"))));
         terminal.run("kubectl create secret generic davit-backup-key --namespace operators --from-literal password=a");
-        String uids =
-                "kubectl get backups,crds,deployments,secrets --all-namespaces -o jsonpath='{.items[*].metadata.uid}'";
-        String[] before = terminal.run(uids).split(" ");
+        String objects = "kubectl get backups,crds,deployments,secrets --all-namespaces --no-headers"
+                + " -o custom-columns=:.metadata.name,:.metadata.uid | tr -s ' '";
+        List<String> removed = new ArrayList<>(terminal.run(objects).lines().toList());
 
         upgrade("operators");
 
-        assertThat(terminal.run(uids).split(" ")).contains(before);
+        removed.removeAll(terminal.run(objects).lines().toList());
+        assertThat(removed).singleElement().asString().contains("watchdog");
     }
 
     @Test
