@@ -90,14 +90,16 @@ public record TargetSelection(Placements placements) {
 
     /** A resource that has no objects where it has recorded them may have been restored from before a move. */
     private void awaitOtherTargets(Step step, TargetSession session, HasMetadata resource) {
+        if (placements
+                        .plan()
+                        .steps(Role.DESIRED)
+                        .noneMatch(each -> each.targetMethod().equals(step.name()))
+                || session.objectsOf(step, resource).findAny().isPresent()) {
+            return;
+        }
         for (TargetConnection other : placements.connections().all()) {
-            if ((other.availability() instanceof Availability.Connecting
-                            || other.refusal().isPresent())
-                    && placements
-                            .plan()
-                            .steps(Role.DESIRED)
-                            .anyMatch(each -> each.targetMethod().equals(step.name()))
-                    && session.objectsOf(step, resource).findAny().isEmpty()) {
+            if (other.availabilityFor(Key.of(resource)) instanceof Availability.Connecting
+                    || other.refusal().isPresent()) {
                 throw new Waiting(Problem.PROGRESSING, "the operator has yet to look for the objects in another target")
                         .retryAfter(Duration.ofSeconds(5));
             }
