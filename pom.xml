@@ -76,8 +76,8 @@
     <module>framework/node/load-balancer</module>
     <module>framework/node/cri</module>
     <module>operators/hpa</module>
-    <module>operators/devtools/operator-test</module>
-    <module>operators/devtools/cluster-tests</module>
+    <module>framework/testing/operator-test</module>
+    <module>framework/testing/cluster-tests</module>
     <module>operators/devtools/bench</module>
     <module>operators/devtools/development</module>
     <module>operators/backup-support/repository</module>

@@ -27,6 +27,6 @@ jobs:
           java-version: 25
           cache: maven
       - run: >-
-          ./mvnw -Dquick verify -pl framework/bom,operators/devtools/operator-test -am -DexcludedGroups=none -Dtests.jit=
+          ./mvnw -Dquick verify -pl framework/bom,framework/testing/operator-test -am -DexcludedGroups=none -Dtests.jit=
           -Dtest=GeneratedOperatorsTest,ReconcileModelTest -Dsurefire.failIfNoSpecifiedTests=false
           -Ddavit.lifecycles.time=1h -Ddavit.sequences=20000
