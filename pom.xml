@@ -76,6 +76,7 @@
     <module>framework/node/load-balancer</module>
     <module>framework/node/cri</module>
     <module>operators/hpa</module>
+    <module>operators/devtools/diagnosis</module>
     <module>framework/testing/operator-test</module>
     <module>framework/testing/cluster-tests</module>
     <module>operators/devtools/bench</module>

@@ -50,6 +50,10 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
+      <artifactId>davit-diagnosis</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
       <artifactId>davit-assembly</artifactId>
     </dependency>
     <dependency>

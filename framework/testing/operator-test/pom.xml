@@ -72,6 +72,11 @@
 
     <dependency>
       <groupId>io.davit</groupId>
+      <artifactId>davit-diagnosis</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
       <artifactId>davit-model</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

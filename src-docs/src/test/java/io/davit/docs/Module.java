@@ -55,11 +55,12 @@ enum Module {
     CRI("io.davit.cri", KUBELET, DNS, GRPC),
     LOAD_BALANCER("io.davit.loadbalancer", NETWORK, PKI),
     CONTROLLERS("io.davit.controllers", SCHEDULER_PREDICATES, OPERATOR, QUOTA, PKI),
+    DIAGNOSIS("io.davit.diagnosis", CONTROLLERS),
     ASSEMBLY("io.davit.assembly", APISERVER, CONTROLLERS),
     STANDALONE("io.davit.standalone", ASSEMBLY, STARTER, WEBHOOK, SCHEDULER),
     OPERATOR_BENCH("io.davit.bench.operator", BENCH, OPERATOR, ADMISSION_WEBHOOKS, SCHEDULER, CONTROLLERS, HPA),
     TEST_CONTROLLERS("io.davit.test.controllers", TEST, CONTROLLERS, SCHEDULER, KUBELET, HPA),
-    DEVELOPMENT("io.davit.development", CONSOLE, GENERATOR, CONTROLLERS, SCHEDULER, KUBELET),
+    DEVELOPMENT("io.davit.development", CONSOLE, GENERATOR, CONTROLLERS, DIAGNOSIS, SCHEDULER, KUBELET),
     ADMIN("io.davit.admin", BACKUP, ADMISSION_WEBHOOKS, STORAGE_EMBEDDED, STORAGE_ETCD, ETCD_FILE),
     APPLICATION(
             "io.davit.app",
@@ -73,6 +74,7 @@ enum Module {
             STORAGE_POSTGRESQL,
             OPERATOR_BENCH,
             CONTROLLERS,
+            DIAGNOSIS,
             SCHEDULER,
             KUBELET,
             CRI,
@@ -139,7 +141,8 @@ enum Module {
                         NETWORK,
                         DNS,
                         LOAD_BALANCER,
-                        CONTROLLERS)
+                        CONTROLLERS,
+                        DIAGNOSIS)
                 .contains(this);
     }
 

@@ -6,7 +6,7 @@ import io.davit.app.cli.CommandException;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.NamespaceOption;
-import io.davit.controllers.diagnosis.Diagnosis;
+import io.davit.diagnosis.Diagnosis;
 import io.davit.network.ConnectionTrace;
 import io.davit.network.Connections;
 import io.davit.network.service.RuleFormat;

@@ -2,7 +2,7 @@ package io.davit.development;
 
 import io.davit.apiserver.request.Query;
 import io.davit.console.LocalConsole;
-import io.davit.controllers.diagnosis.Diagnosis;
+import io.davit.diagnosis.Diagnosis;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;

@@ -2,13 +2,13 @@ package io.davit.test.controllers.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.controllers.diagnosis.ResourceDiagnosis;
-import io.davit.controllers.diagnosis.export.SavedResource;
-import io.davit.controllers.diagnosis.tree.ClusterReader;
-import io.davit.controllers.diagnosis.tree.LiveObject;
-import io.davit.controllers.diagnosis.tree.OperatorPods;
-import io.davit.controllers.diagnosis.tree.PodConnection;
-import io.davit.controllers.diagnosis.tree.TreeReader;
+import io.davit.diagnosis.ResourceDiagnosis;
+import io.davit.diagnosis.export.SavedResource;
+import io.davit.diagnosis.tree.ClusterReader;
+import io.davit.diagnosis.tree.LiveObject;
+import io.davit.diagnosis.tree.OperatorPods;
+import io.davit.diagnosis.tree.PodConnection;
+import io.davit.diagnosis.tree.TreeReader;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;

@@ -1,5 +1,0 @@
-/** Saves a resource with its objects for a test, without secrets. */
-@NullMarked
-package io.davit.controllers.diagnosis.export;
-
-import org.jspecify.annotations.NullMarked;

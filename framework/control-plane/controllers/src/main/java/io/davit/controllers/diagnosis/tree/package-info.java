@@ -1,5 +1,0 @@
-/** Reads a resource with its dependent and related objects from any cluster. */
-@NullMarked
-package io.davit.controllers.diagnosis.tree;
-
-import org.jspecify.annotations.NullMarked;
