@@ -14,6 +14,7 @@ import java.lang.annotation.Target;
  * is called again only when its content changes, whatever else has changed in the objects that it was derived from.
  * Return a value that has a JSON form, such as a record. Each method receives its own copy of the model objects and
  * collections in it. If the method throws, those that need the value wait, and so do all that take an {@code Optional} result.
+ * One that takes a plain value as an {@code Optional} then creates what is missing, and changes nothing that exists.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -35,6 +35,9 @@ public record PartialObjects(OperatorPlan plan, MethodInvoker invoker, ApiClient
 
     /** Returns the live objects after the change. A rejected object does not block the others. */
     public StepOutcome run(Arguments arguments, StepScope scope) throws Exception {
+        if (!arguments.permit().allows(Permit.UPDATE)) {
+            return findTargets(arguments, scope);
+        }
         Step step = arguments.step();
         Key resource = Key.of(scope.resource());
         String component = step.desiredAnnotation().value();

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.external;
 
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.Events;
 import io.davit.operator.Waiting;
 import io.davit.operator.cache.Key;
@@ -62,6 +63,10 @@ public final class ExternalState {
     /** Runs the step of an {@code @External} method. */
     public StepOutcome run(Arguments arguments, StepScope scope) {
         requireCallable(arguments.step(), scope.resource());
+        if (!arguments.permit().allows(Permit.UPDATE)
+                && methodFor(arguments.step()).lastResult().orElse(null) instanceof Object last) {
+            return StepOutcome.of(new StepResult.Value(last, arguments.permit()));
+        }
         copies.save(scope);
         StepOutcome outcome = methodFor(arguments.step()).run(arguments, scope.now());
         if (outcome.result() instanceof StepResult.Present) {

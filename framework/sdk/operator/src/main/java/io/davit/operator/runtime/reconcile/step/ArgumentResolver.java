@@ -237,7 +237,7 @@ public final class ArgumentResolver {
                 gates == Gates.WAIVED ? withoutReadiness(input) : input,
                 scope,
                 present.objects(),
-                present.permit());
+                OptionalInputs.permitPassedOn(plan.step(input.stepName()), present));
     }
 
     private Argument resolveValue(Step step, Input.Result input, StepResult.Value present) {
@@ -249,10 +249,11 @@ public final class ArgumentResolver {
                                 source.resultShape().type()))) {
             value = copier.apply(value);
         }
+        Permit permit = OptionalInputs.permitPassedOn(source, present);
         if (input.cardinality() == Cardinality.OPTIONAL) {
-            return Resolved.of(value instanceof Optional<?> ? value : Optional.ofNullable(value), present.permit());
+            return Resolved.of(value instanceof Optional<?> ? value : Optional.ofNullable(value), permit);
         }
-        return value == null ? waitFor(step, "Waiting", input.stepName()) : Resolved.of(value, present.permit());
+        return value == null ? waitFor(step, "Waiting", input.stepName()) : Resolved.of(value, permit);
     }
 
     private Argument resolveUnknown(
@@ -281,7 +282,9 @@ public final class ArgumentResolver {
 
     private Argument lastKnown(Step source, StepScope scope) {
         List<?> previous = scope.previousResultOf(source);
-        return Resolved.of(copy(previous, Cardinality.OPTIONAL), previous.isEmpty() ? Permit.UPDATE : Permit.DELETE);
+        return Resolved.of(
+                copy(previous, Cardinality.OPTIONAL),
+                previous.isEmpty() ? OptionalInputs.permitWithout(plan, source) : Permit.DELETE);
     }
 
     private List<?> previousResult(Input.Result input, StepScope scope) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The arguments of one call. Those that exist only once the call starts are represented by their {@link Input}.
  *
- * @param cause why the permit is only {@link Permit#CREATE}, for the methods that wait in turn
+ * @param cause why a required input is unknown, for the methods that wait in turn
  */
 public record Arguments(
         Step step,

@@ -39,6 +39,21 @@ final class OptionalInputs {
         return source.role() == Role.RELATED || source.resultShape().cardinality() == Cardinality.OPTIONAL;
     }
 
+    /**
+     * Returns what a method may do with an empty argument in place of an unknown result. A derived value has no last
+     * result, so what exists may have been made with it, and must not change. That does not hold for one that follows an
+     * observation, because the change may be what ends the outage.
+     */
+    static Permit permitWithout(OperatorPlan plan, Step source) {
+        return source.role() == Role.DERIVED && !plan.dependsOnObservation(source) ? Permit.CREATE : Permit.UPDATE;
+    }
+
+    /** Returns what the consumers of a result may do. What exists is a fact, even if its method could not update it. */
+    static Permit permitPassedOn(Step source, StepResult.Present result) {
+        boolean computed = source.role() == Role.DERIVED || source.role() == Role.RELATED;
+        return computed || result.permit().allows(Permit.UPDATE) ? result.permit() : Permit.UPDATE;
+    }
+
     /** The resource was ready with a result that this process has yet to get. */
     private static boolean hasLostResult(Step source, StepScope scope) {
         return scope.resultOf(source.name()) instanceof StepResult.InProgress call

@@ -9,7 +9,10 @@ public enum Permit {
     /** The result is unknown. */
     NOTHING,
 
-    /** Missing objects may be created. A required input is unknown, and the method has received what exists instead. */
+    /**
+     * What is missing may be created, and nothing changes. A derived value is unknown, or a required input is, and the
+     * method has received what exists instead.
+     */
     CREATE,
 
     /** Objects may also be updated. The result is a guess, because an optional input is unknown. */

@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import io.davit.operator.Derived;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
@@ -71,8 +72,49 @@ class UnknownResultsTest {
         }
 
         @Desired("regardless")
-        ConfigMap regardless(Site site, Optional<String> name, Outcome<Optional<String>> user) {
-            return withText(name.orElse("unknown") + " " + (user instanceof Outcome.Success));
+        ConfigMap regardless(Site site, Outcome<Optional<String>> user) {
+            return withText(user instanceof Outcome.Success ? "known" : "unknown");
+        }
+    }
+
+    /** Each method can do without the user. */
+    @Operator(name = "sites")
+    static final class Greetings {
+        final List<String> calls = new CopyOnWriteArrayList<>();
+
+        @Related
+        Ref<Secret> login(Site site) {
+            return Ref.to("login");
+        }
+
+        @Derived
+        String user(Site site, Secret login) {
+            return Resources.text(login, "user");
+        }
+
+        @Derived
+        String greeting(Site site, Optional<String> user) {
+            return "hello " + user.orElse("anonymous");
+        }
+
+        @Desired("direct")
+        ConfigMap direct(Site site, Optional<String> user) {
+            return withText(user.orElse("anonymous"));
+        }
+
+        @Desired("indirect")
+        ConfigMap indirect(Site site, String greeting) {
+            return withText(greeting);
+        }
+
+        @Desired("later")
+        ConfigMap later(Site site, ConfigMap direct) {
+            return withText(site.getSpec().note());
+        }
+
+        @External(keep = true)
+        void register(Site site, Optional<String> user) {
+            calls.add(user.orElse("anonymous"));
         }
     }
 
@@ -116,7 +158,7 @@ class UnknownResultsTest {
         assertThat(operator.settle("a")).containsExactly("changed ConfigMap a-regardless");
         assertThat(List.of("derived", "related", "desired", "regardless"))
                 .map(this::textOf)
-                .containsExactly("jane", "jane", "a-copy", "unknown false");
+                .containsExactly("jane", "jane", "a-copy", "unknown");
         assertThat(namespace.condition("a", "Ready")).startsWith("False Missing");
     }
 
@@ -130,6 +172,26 @@ class UnknownResultsTest {
 
         assertThat(List.of("derived", "related", "desired")).map(this::textOf).containsOnly("none");
         assertThat(namespace.condition("a", "Ready")).startsWith("True");
+    }
+
+    @Test
+    void unknownDerivedValueLetsMethodsCreateButChangesNothing() {
+        Greetings greetings = new Greetings();
+        start(greetings);
+        assertThat(textOf("indirect")).isEqualTo("hello anonymous");
+        namespace.create(Secret.class, "login", "stringData: {user: jane}");
+        operator.settle("a");
+
+        namespace.delete(Secret.class, "login");
+        assertThat(operator.settle("a")).isEmpty();
+        namespace.edit("a", "note: second");
+        operator.settle("a");
+
+        assertThat(List.of("direct", "indirect", "later"))
+                .map(this::textOf)
+                .containsExactly("jane", "hello jane", "second");
+        assertThat(greetings.calls).containsExactly("anonymous", "jane");
+        assertThat(namespace.condition("a", "Ready")).startsWith("False Missing");
     }
 
     @Test
