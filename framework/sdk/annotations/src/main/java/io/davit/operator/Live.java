@@ -13,6 +13,9 @@ import java.lang.annotation.Target;
  * <p>The objects include the operator's own writes. If the other method changes or adopts one later in the same
  * reconcile, the resource is reconciled again. While their {@linkplain TargetCluster target} is unavailable, the method
  * waits.
+ *
+ * <p>In an operator with {@link Operator#formerFieldManagers}, a method without objects stands for those of its kind
+ * that the former implementation has created for the resource. If they could be another method's, the method waits.
  */
 @Documented
 @Target(ElementType.PARAMETER)

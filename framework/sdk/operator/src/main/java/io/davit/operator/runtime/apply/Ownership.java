@@ -1,5 +1,8 @@
 package io.davit.operator.runtime.apply;
 
+import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
+import java.nio.charset.StandardCharsets;
+import java.net.URLEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -105,6 +108,24 @@ public final class Ownership {
         return !object.isMarkedForDeletion()
                 && !ownershipMetadata.isOwnedByDeletedResource(object, resource)
                 && (!buildMetadataPatch(object, resource, settings).isEmpty() || hasFormerApplier(object));
+    }
+
+    /**
+     * Lists the objects that the former implementation has created for the resource, and that await their adoption. No
+     * cache has them, so this is empty unless the operator declares a former field manager.
+     */
+    public List<HasMetadata> fetchUnadopted(Class<? extends HasMetadata> type, HasMetadata resource) {
+        if (formerFieldManagers.isEmpty()) {
+            return List.of();
+        }
+        Kind<? extends HasMetadata> kind = Kind.of(type);
+        String namespace = kind.namespaced() ? ownershipMetadata.location().namespaceOf(Key.of(resource)) : null;
+        String selector = URLEncoder.encode("!" + ownershipMetadata.componentLabelKey(), StandardCharsets.UTF_8);
+        return api.list(kind.path(namespace) + "?labelSelector=" + selector, PartialObjectMetadata.class).items().stream()
+                .filter(object -> FormerController.wasCreatedFor(object, resource, object))
+                .<HasMetadata>flatMap(object -> api.get(kind, Key.of(object).namespace(), Resources.name(object)).stream())
+                .map(object -> api.observed(object, ownershipMetadata.operatorName()))
+                .toList();
     }
 
     private boolean hasFormerApplier(HasMetadata object) {

@@ -28,7 +28,12 @@ record StoredResults(CurrentResource resource, HasMetadata defaulted, MethodStat
 
     @Override
     public List<?> allLiveObjectsOf(Step step) {
-        objects.placements().clusterOf(step, resource.get()).ifPresent(it -> it.requireKnown(step, resource.get()));
-        return of(step);
+        return objects.placements()
+                .clusterOf(step, resource.get())
+                .<List<?>>map(cluster -> {
+                    cluster.requireKnown(step, resource.get());
+                    return cluster.desired().liveOrUnadoptedObjects(resource.get(), step);
+                })
+                .orElse(List.of());
     }
 }

@@ -1,5 +1,9 @@
 package io.davit.operator.runtime.reconcile.dependent;
 
+import io.davit.operator.plan.Shape.Cardinality;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.Waiting;
+import java.util.Collections;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
@@ -55,6 +59,38 @@ public record DesiredObjects(
 
     public List<? extends HasMetadata> liveObjects(HasMetadata owner, Step step) {
         return caches.listDependents(owner, step);
+    }
+
+    /**
+     * Like {@link #liveObjects}, but also has those that the method has yet to adopt. Only its result names them, so they
+     * are found by their kind and owner.
+     *
+     * @throws Waiting if that does not tell which are the method's
+     */
+    public List<? extends HasMetadata> liveOrUnadoptedObjects(HasMetadata owner, Step step) {
+        List<? extends HasMetadata> live = liveObjects(owner, step);
+        if (!live.isEmpty()) {
+            return live;
+        }
+        List<HasMetadata> unadopted = step.kinds().stream()
+                .flatMap(type -> planner.ownership().fetchUnadopted(type, owner).stream())
+                .toList();
+        boolean sharesKind = plan.steps(Role.DESIRED)
+                .anyMatch(other -> !other.equals(step)
+                        && !Collections.disjoint(other.kinds(), step.kinds())
+                        && liveObjects(owner, other).isEmpty());
+        int expected = step.resultShape().cardinality() == Cardinality.LIST ? Integer.MAX_VALUE : 1;
+        if (unadopted.size() > (sharesKind ? 0 : expected)) {
+            throw new Waiting(
+                    "NotAdopted",
+                    "it is unknown whether %s returns %s; label each object that it returns with %s=%s, and delete those that no method returns"
+                            .formatted(
+                                    step.name(),
+                                    Kind.describe(unadopted.getFirst()),
+                                    metadata.componentLabelKey(),
+                                    step.desiredAnnotation().value()));
+        }
+        return unadopted;
     }
 
     /**

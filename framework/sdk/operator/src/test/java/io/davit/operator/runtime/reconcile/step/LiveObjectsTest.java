@@ -71,6 +71,21 @@ class LiveObjectsTest {
         }
     }
 
+    @Operator(name = "sites", formerFieldManagers = "former")
+    static final class Installers {
+        final List<String> calls = new CopyOnWriteArrayList<>();
+
+        @External(keep = true)
+        void prepare(Site site, @Live Optional<ConfigMap> page) {
+            calls.add(page.map(it -> "upgrade from " + textOf(it)).orElse("install"));
+        }
+
+        @Desired
+        ConfigMap page(Site site, Done prepare) {
+            return new ConfigMapBuilder().addToData("text", "former").build();
+        }
+    }
+
     @RegisterExtension
     final TestNamespace namespace = new TestNamespace();
 
@@ -94,12 +109,7 @@ class LiveObjectsTest {
     @Test
     void adoptedObjectIsNotChangedBeforeTheMethodHasSeenIt() {
         operator.start(new Backups());
-        Site site = namespace.createSite("a", 1);
-        namespace.create(
-                ConfigMap.class,
-                "a",
-                "data: {text: former}, metadata: {ownerReferences: [{apiVersion: %s, kind: Site, name: a, uid: %s, controller: true}]}"
-                        .formatted(site.getApiVersion(), site.getMetadata().getUid()));
+        createFormerPage(namespace.createSite("a", 1), "a");
 
         operator.postpone("a");
 
@@ -122,6 +132,55 @@ class LiveObjectsTest {
         operator.awaitCalls();
 
         assertThat(indexes.calls).last().isEqualTo("remove first");
+    }
+
+    @Test
+    void objectThatAwaitsItsAdoptionIsNotAbsent() {
+        Installers installers = new Installers();
+        operator.start(installers);
+        createFormerPage(namespace.createSite("a", 1), "a");
+
+        operator.settle("a");
+
+        assertThat(installers.calls).containsOnly("upgrade from former");
+        assertThat(namespace.condition("a", "Ready")).startsWith("True");
+    }
+
+    @Test
+    void newResourceHasNoObjectOfAnotherOne() {
+        Installers installers = new Installers();
+        operator.start(installers);
+        createFormerPage(namespace.createSite("a", 1), "a");
+        namespace.createSite("b", 1);
+
+        operator.settle("b");
+
+        assertThat(installers.calls).startsWith("install");
+    }
+
+    @Test
+    void userNamesTheObjectIfSeveralAwaitTheirAdoption() {
+        Installers installers = new Installers();
+        operator.start(installers);
+        Site site = namespace.createSite("a", 1);
+        createFormerPage(site, "a");
+        createFormerPage(site, "leftover");
+
+        operator.settle("a");
+        assertThat(namespace.condition("a", "Ready")).startsWith("False NotAdopted");
+        assertThat(installers.calls).isEmpty();
+
+        namespace.delete(ConfigMap.class, "leftover");
+        operator.settle("a");
+        assertThat(installers.calls).containsOnly("upgrade from former");
+    }
+
+    private void createFormerPage(Site site, String name) {
+        namespace.create(
+                ConfigMap.class,
+                name,
+                "data: {text: former}, metadata: {ownerReferences: [{apiVersion: %s, kind: Site, name: a, uid: %s, controller: true}]}"
+                        .formatted(site.getApiVersion(), site.getMetadata().getUid()));
     }
 
     private static String textOf(ConfigMap page) {
