@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.apply;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Waiting;
 import io.davit.operator.cache.Key;
@@ -109,7 +110,8 @@ public final class Applier {
             recordApply(cacheKey, desired, manifest, live, false);
             return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
         }
-        List<String> fields = FieldDiff.findChangedPaths(manifest.tree(), api.tree(live));
+        JsonNode liveTree = api.tree(live);
+        List<String> fields = FieldDiff.findChangedPaths(manifest.tree(), liveTree);
         if (previousHistory != null) {
             Duration delay = previousHistory.rate().delay(api.platform().nanoTime());
             if (delay.isPositive()
@@ -151,7 +153,10 @@ public final class Applier {
                 .getResourceVersion()
                 .equals(live.getMetadata().getResourceVersion());
         recordApply(cacheKey, desired, manifest, response, !same);
-        return new ApplyResult<>(response, same ? ApplyResult.Outcome.UNCHANGED : ApplyResult.Outcome.CHANGED, fields);
+        return new ApplyResult<>(
+                response,
+                same ? ApplyResult.Outcome.UNCHANGED : ApplyResult.Outcome.CHANGED,
+                fields.size() > 1 ? FieldDiff.findChangedPaths(manifest.tree(), liveTree, api.tree(response)) : fields);
     }
 
     /** Returns whether applying the plan would leave the live object as it is. This may send a dry run. */

@@ -16,24 +16,34 @@ public final class FieldDiff {
 
     /** Returns the first few differing paths, ignoring fields that only the live object has. */
     public static List<String> findChangedPaths(JsonNode desired, JsonNode live) {
+        return findChangedPaths(desired, live, desired);
+    }
+
+    /** @param stored what the API server has made of the desired fields, such as {@code 500m} of {@code 0.5} */
+    static List<String> findChangedPaths(JsonNode desired, JsonNode live, JsonNode stored) {
         List<String> paths = new ArrayList<>();
-        collectChangedPaths("", desired, live, paths);
+        collectChangedPaths("", desired, live, stored, paths);
         return paths;
     }
 
-    private static void collectChangedPaths(String path, JsonNode desired, JsonNode live, List<String> paths) {
-        if (paths.size() == MAX_PATHS || desired.equals(live)) {
+    private static void collectChangedPaths(
+            String path, JsonNode desired, JsonNode live, JsonNode stored, List<String> paths) {
+        if (paths.size() == MAX_PATHS || desired.equals(live) || stored.equals(live)) {
             return;
         }
         if (desired.isObject() && live.isObject()) {
             for (Map.Entry<String, JsonNode> field : desired.properties()) {
-                JsonNode other = live.path(field.getKey());
+                String name = field.getKey();
                 collectChangedPaths(
-                        path.isEmpty() ? field.getKey() : path + "." + field.getKey(), field.getValue(), other, paths);
+                        path.isEmpty() ? name : path + "." + name,
+                        field.getValue(),
+                        live.path(name),
+                        stored.path(name),
+                        paths);
             }
         } else if (desired.isArray() && live.isArray() && desired.size() <= live.size()) {
             for (int i = 0; i < desired.size(); i++) {
-                collectChangedPaths(path + "[" + i + "]", desired.get(i), live.get(i), paths);
+                collectChangedPaths(path + "[" + i + "]", desired.get(i), live.get(i), stored.path(i), paths);
             }
         } else {
             paths.add(path);
