@@ -210,6 +210,7 @@ class TargetMovesTest extends TargetFixture {
         assertThat(pages()).containsExactly(null, "first");
 
         select("us");
+        awaitCondition("a", "keep those that exist in us", "with their data from eu");
         confirmMove("a", "TargetChanged");
         awaitReady("a");
         assertThat(passwordOf(us, "a")).isEqualTo(password);

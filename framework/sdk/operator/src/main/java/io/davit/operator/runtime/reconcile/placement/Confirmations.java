@@ -38,7 +38,7 @@ record Confirmations(HasMetadata resource, int moves) {
     String offerToAbandon(Placement place, String message) {
         Set<String> values = abandoned();
         values.add(abandonValue(place));
-        return "%s; to leave the objects in the target %s and go on, run %s"
+        return "%s; the operator goes on when that is resolved. If the target %s is gone for good, leave its objects behind with: %s"
                 .formatted(
                         message,
                         place.target(),

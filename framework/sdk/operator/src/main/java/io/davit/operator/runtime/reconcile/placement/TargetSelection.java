@@ -110,6 +110,8 @@ public record TargetSelection(Placements placements) {
     private Map<String, Placement> leave(
             Step step, Placement former, TargetSession session, Confirmations confirmations) {
         Placement wanted = session.placement();
+        boolean hasObjects =
+                session.objectsOf(step, confirmations.resource()).findAny().isPresent();
         // Under the same name, the target no longer leads to the objects.
         boolean deletes = !former.target().equals(wanted.target())
                 && placements.connections().find(former.target()).isPresent()
@@ -117,11 +119,13 @@ public record TargetSelection(Placements placements) {
         if (!confirmations.allowsMove(step, former, wanted)) {
             throw new Stalled(
                     "TargetChanged",
-                    "%s; undo that change, or create new ones and %s with: %s"
+                    "%s; undo that change, or %s and %s with: %s"
                             .formatted(
                                     former.describeChangeTo(wanted),
+                                    hasObjects ? "keep those that exist in " + wanted.target() : "create new ones",
                                     deletes
-                                            ? "then delete the objects with their data (both copies run until the new ones are ready)"
+                                            ? "then delete the objects with their data from %s (both copies run until the new ones are ready)"
+                                                    .formatted(former.target())
                                             : "abandon the objects",
                                     confirmations.moveCommand(step, former, wanted)));
         }
