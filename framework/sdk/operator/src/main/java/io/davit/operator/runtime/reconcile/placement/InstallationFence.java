@@ -41,7 +41,7 @@ final class InstallationFence {
 
     private final TargetRuntime runtime;
     private final AnnotatedLease homeLease;
-    private volatile @Nullable String refusal;
+    private volatile @Nullable String fencingReason;
     private boolean verifiedOnce;
     private long renewedAt;
     private @Nullable String lastWarning;
@@ -65,7 +65,7 @@ final class InstallationFence {
         verifiedOnce = true;
         send(session, reading);
         if (reading.received().count() > 0
-                && (refusal != null
+                && (fencingReason != null
                         || reading.sent().term() > reading.received().term())) {
             // The copy that this one replaces stops when it finds the heartbeat.
             runtime.home().platform().sleep(INTERVAL.plus(INTERVAL.dividedBy(2)));
@@ -74,12 +74,12 @@ final class InstallationFence {
 
     /** Must follow {@link #verify}, once the session is visible to the resources. */
     void admit() {
-        refusal = null;
+        fencingReason = null;
     }
 
     /** Returns why this copy must not act, if another one has used the target. An outage does not change that. */
-    Optional<String> refusal() {
-        return Optional.ofNullable(refusal);
+    Optional<String> fencingReason() {
+        return Optional.ofNullable(fencingReason);
     }
 
     /**
@@ -136,10 +136,10 @@ final class InstallationFence {
                                 homeLease.namespace(),
                                 TERM_ANNOTATION,
                                 received.term() + 1));
-        refusal =
+        fencingReason =
                 "another copy of the installation %s has used it; the operator's log tells an administrator how to replace that copy with this one"
                         .formatted(place.installation());
-        return new IllegalStateException(refusal);
+        return new IllegalStateException(fencingReason);
     }
 
     private void send(TargetSession session, Reading first) {

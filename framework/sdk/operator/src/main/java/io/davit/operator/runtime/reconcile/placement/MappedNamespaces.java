@@ -79,7 +79,7 @@ final class MappedNamespaces {
             findClaim(resource)
                     .filter(claim -> !belongsToNamespaceOf(claim, resource) && !hasProof(claim, resource))
                     .ifPresent(claim -> {
-                        throw refusal(claim, resource);
+                        throw namespaceTaken(claim, resource);
                     });
         } catch (KubernetesClientException e) {
             throw new Waiting(
@@ -108,7 +108,7 @@ final class MappedNamespaces {
         if (hasProof(claim, resource)) {
             writeClaim(resource);
         } else if (!hasObjects(resource)) {
-            throw refusal(claim, resource);
+            throw namespaceTaken(claim, resource);
         }
         return Map.of();
     }
@@ -215,7 +215,7 @@ final class MappedNamespaces {
         }
     }
 
-    private Waiting refusal(NamespaceClaim claim, HasMetadata resource) {
+    private Waiting namespaceTaken(NamespaceClaim claim, HasMetadata resource) {
         String subject = "the namespace %s in the target %s"
                 .formatted(namespaceOf(resource), metadata.location().name());
         return new Waiting(

@@ -148,7 +148,7 @@ public record Placements(
             return annotation.read(resource).values().stream()
                     .flatMap(placement -> connections.find(placement.target()).stream())
                     .flatMap(connection ->
-                            connection.refusal().map(reason -> unavailable(connection.name(), reason)).stream())
+                            connection.fencingReason().map(reason -> unavailable(connection.name(), reason)).stream())
                     .findFirst()
                     .map(waiting -> Failure.of(resource, "target", waiting).problem());
         } catch (Stalled invalid) {

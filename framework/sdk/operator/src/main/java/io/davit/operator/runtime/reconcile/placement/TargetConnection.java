@@ -122,9 +122,9 @@ final class TargetConnection implements AutoCloseable {
         return !opened.location().equals(target.location());
     }
 
-    /** See {@link InstallationFence#refusal}. */
-    Optional<String> refusal() {
-        return fence.flatMap(InstallationFence::refusal);
+    /** See {@link InstallationFence#fencingReason}. */
+    Optional<String> fencingReason() {
+        return fence.flatMap(InstallationFence::fencingReason);
     }
 
     /** Returns whether the objects of a resource are known, and enqueues the resource when that changes. */

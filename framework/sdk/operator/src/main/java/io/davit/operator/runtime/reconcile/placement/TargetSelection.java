@@ -99,7 +99,7 @@ public record TargetSelection(Placements placements) {
         }
         for (TargetConnection other : placements.connections().all()) {
             if (other.availabilityFor(Key.of(resource)) instanceof Availability.Connecting
-                    || other.refusal().isPresent()) {
+                    || other.fencingReason().isPresent()) {
                 throw new Waiting(Problem.PROGRESSING, "the operator has yet to look for the objects in another target")
                         .retryAfter(Duration.ofSeconds(5));
             }
