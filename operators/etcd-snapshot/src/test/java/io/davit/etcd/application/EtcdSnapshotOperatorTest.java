@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.davit.locations.retention.TakeoverLog;
 import io.davit.await.Await;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.etcd.EtcdMaintenance;
@@ -361,6 +362,23 @@ class EtcdSnapshotOperatorTest {
                             .equals(Optional.of(own)));
             Await.atMost(Duration.ofMinutes(1))
                     .until(() -> findCondition(client, schedule, "ForeignRuns").isEmpty());
+        }
+        cluster.delete(schedule);
+    }
+
+    @Test
+    void isStalledWhileAnotherClusterLetsItsSnapshotsExpire(TestCluster cluster) throws Exception {
+        EtcdSnapshotSchedule schedule = cluster.awaitReady(applySchedule(cluster, "former", etcd.url()));
+        String series = cluster.namespace() + "/etcd/former";
+        try (Repository repository = openRepository()) {
+            String id = repository.runs(series).getFirst().cluster().orElseThrow();
+
+            new TakeoverLog(repository, series).declare("other", List.of(id));
+            cluster.awaitReady(cluster.apply(snapshotYaml("former-next", etcd.url())
+                    .replace("spec: {", "spec: {scheduleRef: {name: former}, ")));
+
+            assertThat(cluster.awaitReason(schedule, "TakenOver").getMessage())
+                    .contains("{by: %s, from: [other]}".formatted(id));
         }
         cluster.delete(schedule);
     }
