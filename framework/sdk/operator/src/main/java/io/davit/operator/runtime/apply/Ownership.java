@@ -1,8 +1,5 @@
 package io.davit.operator.runtime.apply;
 
-import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
-import java.nio.charset.StandardCharsets;
-import java.net.URLEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -20,7 +17,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -121,9 +121,13 @@ public final class Ownership {
         Kind<? extends HasMetadata> kind = Kind.of(type);
         String namespace = kind.namespaced() ? ownershipMetadata.location().namespaceOf(Key.of(resource)) : null;
         String selector = URLEncoder.encode("!" + ownershipMetadata.componentLabelKey(), StandardCharsets.UTF_8);
-        return api.list(kind.path(namespace) + "?labelSelector=" + selector, PartialObjectMetadata.class).items().stream()
+        return api
+                .list(kind.path(namespace) + "?labelSelector=" + selector, PartialObjectMetadata.class)
+                .items()
+                .stream()
                 .filter(object -> FormerController.wasCreatedFor(object, resource, object))
-                .<HasMetadata>flatMap(object -> api.get(kind, Key.of(object).namespace(), Resources.name(object)).stream())
+                .<HasMetadata>flatMap(
+                        object -> api.get(kind, Key.of(object).namespace(), Resources.name(object)).stream())
                 .map(object -> api.observed(object, ownershipMetadata.operatorName()))
                 .toList();
     }

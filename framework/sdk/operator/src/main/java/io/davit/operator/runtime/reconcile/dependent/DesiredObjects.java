@@ -1,13 +1,12 @@
 package io.davit.operator.runtime.reconcile.dependent;
 
-import io.davit.operator.plan.Shape.Cardinality;
-import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.Waiting;
-import java.util.Collections;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Shape.Cardinality;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.ComponentSettings;
 import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
@@ -25,6 +24,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;

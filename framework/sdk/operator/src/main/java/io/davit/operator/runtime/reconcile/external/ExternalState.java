@@ -1,12 +1,12 @@
 package io.davit.operator.runtime.reconcile.external;
 
-import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.Events;
 import io.davit.operator.Waiting;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;

@@ -140,6 +140,7 @@ class LiveObjectsTest {
         operator.start(installers);
         createFormerPage(namespace.createSite("a", 1), "a");
 
+        operator.postpone("a");
         operator.settle("a");
 
         assertThat(installers.calls).containsOnly("upgrade from former");
@@ -171,6 +172,7 @@ class LiveObjectsTest {
         assertThat(installers.calls).isEmpty();
 
         namespace.delete(ConfigMap.class, "leftover");
+        operator.postpone("a");
         operator.settle("a");
         assertThat(installers.calls).containsOnly("upgrade from former");
     }

@@ -2,7 +2,6 @@ package io.davit.operator.runtime.reconcile.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.CopyOnWriteArrayList;
 import io.davit.operator.Derived;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
@@ -21,6 +20,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
