@@ -138,6 +138,9 @@
     <error-prone-annotations.version>2.54.0</error-prone-annotations.version>
     <checker-qual.version>4.5.0</checker-qual.version>
     <spotless.version>3.12.0</spotless.version>
+    <!-- Failsafe ignores -DskipTests. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
   </properties>
 
   <dependencyManagement>
