@@ -11,6 +11,10 @@ import java.util.function.BinaryOperator;
 /**
  * Recognizes the pods that a ReplicaSet or a Job has given up and replaced. Those controllers do not delete a failed pod,
  * and a pod on an unreachable node never finishes terminating, so waiting for either would not end.
+ *
+ * <p>A pod records neither its predecessor nor its position among its controller's pods, so only the creation times relate
+ * them. A pod from the same second counts as a successor, because the kubelet can reject a pod within a second, and
+ * that pod would otherwise be awaited forever.
  */
 final class ReplacedPods {
     private static final String COMPLETION_INDEX = "batch.kubernetes.io/job-completion-index";
