@@ -1,5 +1,6 @@
 package io.davit.diagnosis.tree;
 
+import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.diagnosis.tree.ObjectTree.Found;
 import io.davit.diagnosis.tree.ObjectTree.Relation;
@@ -159,7 +160,7 @@ public final class TreeReader {
                 resourceType.namespaced());
         List<Target> targets = new ArrayList<>();
         for (String name : names) {
-            OwnershipMetadata ownership = new OwnershipMetadata(name, kind);
+            OwnershipMetadata ownership = new HomeOwnershipMetadata(name, kind);
             BiConsumer<ServerResource, HasMetadata> collect = (type, object) -> {
                 if (object.getMetadata().getLabels().containsKey(ownership.componentLabelKey())
                         && ownership.findPrimaryKey(object).equals(Optional.of(resource.key()))) {

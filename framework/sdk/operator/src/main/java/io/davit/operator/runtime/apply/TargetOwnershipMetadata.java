@@ -1,5 +1,8 @@
 package io.davit.operator.runtime.apply;
 
+import static io.davit.operator.runtime.apply.OwnershipMetadata.annotationValue;
+import static io.davit.operator.runtime.apply.OwnershipMetadata.findControllerReference;
+
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -19,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The keys differ from those at home, so that an installation in the target itself never sees these objects. Their
  * format must never change.
  */
-public final class TargetOwnershipMetadata extends OwnershipMetadata {
+public record TargetOwnershipMetadata(String operatorName, Kind<?> resourceKind, Location.InTarget location)
+        implements OwnershipMetadata {
 
     /** A resource's annotation with its key and its UID at the time of its first write to a target. A restore keeps it. */
     public static final String OWNER_ID_SUFFIX = "/target-owner-id";
@@ -29,13 +33,6 @@ public final class TargetOwnershipMetadata extends OwnershipMetadata {
 
     /** A resource's annotation that proves in which mapped namespaces it has worked. */
     public static final String NAMESPACE_PROOFS_SUFFIX = "/target-namespace-proofs";
-
-    private final Location.InTarget target;
-
-    public TargetOwnershipMetadata(String operatorName, Kind<?> resourceKind, Location.InTarget target) {
-        super(operatorName, resourceKind);
-        this.target = target;
-    }
 
     public static String ownerIdOf(String operatorName, HasMetadata resource) {
         String recorded = annotationValue(resource, operatorName + OWNER_ID_SUFFIX);
@@ -53,18 +50,13 @@ public final class TargetOwnershipMetadata extends OwnershipMetadata {
     /** Returns a value that only this resource and its restored versions can have, and only in this installation. */
     public String namespaceProof(String claimId, HasMetadata resource) {
         return digest(String.join(
-                " ", Location.InTarget.canonical(target.installation()), claimId, ownerIdOf(operatorName(), resource)));
+                " ", Location.InTarget.canonical(location.installation()), claimId, ownerIdOf(operatorName(), resource)));
     }
 
     /** Returns whether the resource has the annotations of one with another name or namespace. */
     public static boolean isCopy(String operatorName, HasMetadata resource) {
         return annotationValue(resource, operatorName + OWNER_ID_SUFFIX) instanceof String recorded
                 && !recorded.startsWith(Key.of(resource) + "/");
-    }
-
-    @Override
-    public Location.InTarget location() {
-        return target;
     }
 
     @Override
@@ -132,7 +124,7 @@ public final class TargetOwnershipMetadata extends OwnershipMetadata {
 
     private boolean isMappedNamespace(HasMetadata object, HasMetadata primary) {
         return object instanceof Namespace
-                && object.getMetadata().getName().equals(target.namespaceOf(Key.of(primary)));
+                && object.getMetadata().getName().equals(location.namespaceOf(Key.of(primary)));
     }
 
     /** Returns this installation's name, in the spelling that the object has. */
@@ -140,23 +132,22 @@ public final class TargetOwnershipMetadata extends OwnershipMetadata {
         String recorded = object == null ? null : annotationValue(object, installationAnnotationKey());
         return recorded != null
                         && Location.InTarget.canonical(recorded)
-                                .equals(Location.InTarget.canonical(target.installation()))
+                                .equals(Location.InTarget.canonical(location.installation()))
                 ? recorded
-                : target.installation();
+                : location.installation();
     }
 
     /** It has no command, because the owner of a resource has no access to the target. */
     @Override
-    String describeRemedy(HasMetadata object, ComponentSettings settings) {
+    public String describeRemedy(HasMetadata object, ComponentSettings settings) {
         String remedy = "choose another name, or have an administrator of the target hand it over by ";
         if (annotationValue(object, proofAnnotationKey()) != null
                 || findPrimaryKey(object).isPresent()) {
             return "it was created for another resource, %s; %sremoving its annotations %s and %s"
                     .formatted(describeCreator(object), remedy, proofAnnotationKey(), primaryAnnotationKey());
         }
-        return findControllerReference(object).isPresent()
-                ? super.describeRemedy(object, settings)
-                : "%ssetting its label %s=%s".formatted(remedy, componentLabelKey(), settings.name());
+        return describeOwner(object)
+                .orElseGet(() -> "%ssetting its label %s=%s".formatted(remedy, componentLabelKey(), settings.name()));
     }
 
     /** Names the resource and the installation that an object claims. */
@@ -182,7 +173,7 @@ public final class TargetOwnershipMetadata extends OwnershipMetadata {
     }
 
     @Override
-    Map<String, String> desiredLabels(HasMetadata primary, ComponentSettings settings) {
+    public Map<String, String> desiredLabels(HasMetadata primary, ComponentSettings settings) {
         return new TreeMap<>(Map.of(
                 componentLabelKey(),
                 settings.name(),
@@ -191,7 +182,7 @@ public final class TargetOwnershipMetadata extends OwnershipMetadata {
     }
 
     @Override
-    Map<String, @Nullable String> desiredAnnotations(
+    public Map<String, @Nullable String> desiredAnnotations(
             Key object, HasMetadata primary, ComponentSettings settings, @Nullable HasMetadata existing) {
         Map<String, @Nullable String> annotations = new LinkedHashMap<>();
         annotations.put(primaryAnnotationKey(), Key.of(primary).toString());

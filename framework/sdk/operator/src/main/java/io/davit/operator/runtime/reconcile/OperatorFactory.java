@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import io.davit.operator.Events;
 import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.OperatorPlan;
@@ -151,7 +152,7 @@ final class OperatorFactory {
         this.invoker = invoker;
         this.events = recorder.from(plan.name());
         this.settings = settings;
-        this.ownership = new Ownership(api, new OwnershipMetadata(plan.name(), kind), plan.formerFieldManagers());
+        this.ownership = new Ownership(api, new HomeOwnershipMetadata(plan.name(), kind), plan.formerFieldManagers());
         this.deletions = new DeletionLog(events);
         this.clusterFactory = new ClusterObjects.Factory(plan, invoker, deletions, settings.commonMetadata());
         this.home = clusterFactory.create(api, ownership, informers, namespaces);

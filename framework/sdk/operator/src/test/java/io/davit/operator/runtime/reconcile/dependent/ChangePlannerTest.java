@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.dependent;
 
+import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import static io.davit.operator.runtime.reconcile.TestObjects.API;
 import static io.davit.operator.runtime.reconcile.TestObjects.dependent;
 import static io.davit.operator.runtime.reconcile.TestObjects.object;
@@ -245,7 +246,7 @@ class ChangePlannerTest {
     }
 
     private static ChangePlanner planner(Sites bean) {
-        OwnershipMetadata metadata = new OwnershipMetadata("sites", Kind.of(Item.class));
+        OwnershipMetadata metadata = new HomeOwnershipMetadata("sites", Kind.of(Item.class));
         Ownership ownership = new Ownership(API, metadata, Set.of());
         InformerFactory informers = new InformerFactory(API);
         return new ChangePlanner(

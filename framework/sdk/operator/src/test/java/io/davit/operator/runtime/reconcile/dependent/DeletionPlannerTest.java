@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.dependent;
 
+import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import static io.davit.operator.runtime.reconcile.TestObjects.dependent;
 import static io.davit.operator.runtime.reconcile.TestObjects.object;
 import static io.davit.operator.runtime.reconcile.TestObjects.resource;
@@ -68,7 +69,7 @@ class DeletionPlannerTest {
 
     private static final OperatorPlan PLAN = OperatorPlan.of(Sites.class);
     private static final DeletionPlanner PLANNER =
-            new DeletionPlanner(PLAN, new OwnershipMetadata("sites", Kind.of(Item.class)));
+            new DeletionPlanner(PLAN, new HomeOwnershipMetadata("sites", Kind.of(Item.class)));
     private static final String TERMINATING = "metadata: {deletionTimestamp: '2026-01-01T12:00:00Z'}";
 
     private final Item owner = resource();

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
+import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.Template;
@@ -34,7 +35,7 @@ class MemberRevisionsTest {
         try (KubernetesClient client =
                 new KubernetesClientBuilder().withConfig(Config.empty()).build()) {
             ApiClient api = new ApiClient(client, new KubernetesJson(), Duration.ZERO);
-            OwnershipMetadata metadata = new OwnershipMetadata("db", Kind.of(ConfigMap.class));
+            OwnershipMetadata metadata = new HomeOwnershipMetadata("db", Kind.of(ConfigMap.class));
             Applier applier = new Applier(
                     api,
                     metadata,

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.model;
 
+import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
 import io.davit.operator.HomeCluster;
@@ -88,7 +89,7 @@ final class DependentsModel extends Model<DependentsModel.Event> {
             (object, type, reason, message) -> {},
             HomeCluster.DEFAULT);
     private static final DeletionPlanner PLANNER =
-            new DeletionPlanner(PLAN, new OwnershipMetadata("sites", Kind.of(Item.class)));
+            new DeletionPlanner(PLAN, new HomeOwnershipMetadata("sites", Kind.of(Item.class)));
     private static final Failure FAILURE = failure(Failure.Type.WAITING);
     private static final Secret SECRET = new SecretBuilder()
             .withNewMetadata()
