@@ -221,9 +221,9 @@
   correct: " && !method(name).hasOutcomeThatNeedsNoSpec()"
   faulty: ""
 - name: outdated-status-makes-a-resource-ready
-  file: reconcile/Reconciliation
-  correct: "&& !statusWriter.isReady(resource.get())) {"
-  faulty: "&& statusWriter.isReady(resource.get())) {"
+  file: reconcile/disruption/Members
+  correct: "&& !statusReader.isReady(resource.get())"
+  faulty: "&& statusReader.isReady(resource.get())"
 - name: readiness-finishes-a-guess
   file: reconcile/rollout/RolloutGate
   correct: "boolean done = plan"

@@ -8,13 +8,10 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,7 +157,8 @@ public sealed interface OwnershipMetadata permits HomeOwnershipMetadata, TargetO
     default Optional<OwnerReference> findPrimaryReference(HasMetadata object) {
         return findControllerReference(object)
                 .filter(owner -> owner.getKind().equals(resourceKind().name())
-                        && parseGroup(owner.getApiVersion()).equals(parseGroup(resourceKind().apiVersion())));
+                        && parseGroup(owner.getApiVersion())
+                                .equals(parseGroup(resourceKind().apiVersion())));
     }
 
     static @Nullable String annotationValue(HasMetadata object, String name) {

@@ -50,7 +50,10 @@ public record TargetOwnershipMetadata(String operatorName, Kind<?> resourceKind,
     /** Returns a value that only this resource and its restored versions can have, and only in this installation. */
     public String namespaceProof(String claimId, HasMetadata resource) {
         return digest(String.join(
-                " ", Location.InTarget.canonical(location.installation()), claimId, ownerIdOf(operatorName(), resource)));
+                " ",
+                Location.InTarget.canonical(location.installation()),
+                claimId,
+                ownerIdOf(operatorName(), resource)));
     }
 
     /** Returns whether the resource has the annotations of one with another name or namespace. */

@@ -5,14 +5,12 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ValueCopy;
+import io.davit.operator.runtime.reconcile.component.Component;
 import io.davit.operator.runtime.reconcile.dependent.DesiredObjects;
 import io.davit.operator.runtime.reconcile.dependent.DesiredRound;
 import io.davit.operator.runtime.reconcile.dependent.PartialObjects;
-import io.davit.operator.runtime.reconcile.dependent.UpdateGate;
 import io.davit.operator.runtime.reconcile.disruption.GuardedObjects;
-import io.davit.operator.runtime.reconcile.disruption.MemberMemory;
 import io.davit.operator.runtime.reconcile.disruption.Membership;
-import io.davit.operator.runtime.reconcile.disruption.Roster;
 import io.davit.operator.runtime.reconcile.placement.ClusterObjects;
 import io.davit.operator.runtime.reconcile.placement.Placements;
 import io.davit.operator.runtime.reconcile.placement.Pruners;
@@ -27,25 +25,18 @@ import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Runs the steps that determine Kubernetes objects. A reconciliation and an upgrade preview share them. */
-record ObjectSteps(
-        OperatorPlan plan,
-        MethodInvoker invoker,
-        Placements placements,
-        PartialObjects partial,
-        GuardedObjects guarded,
-        BiFunction<MemberMemory, Consumer<Roster>, Membership> memberships) {
+public record ObjectSteps(
+        OperatorPlan plan, MethodInvoker invoker, Placements placements, PartialObjects partial, GuardedObjects guarded)
+        implements Component {
 
-    /** What these steps share in one reconciliation. */
-    record Round(DesiredRound desired, Membership membership) {}
-
-    ClusterObjects home() {
+    public ClusterObjects home() {
         return placements.home();
     }
 
@@ -53,13 +44,10 @@ record ObjectSteps(
         return new Pruners(placements);
     }
 
-    Round begin(MemberMemory memory, Consumer<Roster> store, UpdateGate gate) {
-        return new Round(new DesiredRound(gate), memberships.apply(memory, store));
-    }
-
-    StepOutcome run(Arguments arguments, StepScope scope, HasMetadata owner, Round round) throws Exception {
+    StepOutcome run(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round, Membership membership)
+            throws Exception {
         return switch (arguments.step().role()) {
-            case DESIRED -> runDesired(arguments, scope, owner, round);
+            case DESIRED -> runDesired(arguments, scope, owner, round, membership);
             case PARTIAL -> partial.run(arguments, scope);
             default -> runReadOnly(arguments, scope, owner);
         };
@@ -74,7 +62,7 @@ record ObjectSteps(
     }
 
     /** Runs a {@code @Related} or a {@code @Derived} method, or finds the objects of a {@code partial} one. */
-    StepOutcome runReadOnly(Arguments arguments, StepScope scope, HasMetadata owner) throws Exception {
+    public StepOutcome runReadOnly(Arguments arguments, StepScope scope, HasMetadata owner) throws Exception {
         Step step = arguments.step();
         StepOutcome outcome = switch (step.role()) {
             case RELATED ->
@@ -111,7 +99,8 @@ record ObjectSteps(
     }
 
     /** A method that fails, as for an invalid value, has the same effect on others as a change that is rejected. */
-    private StepOutcome runDesired(Arguments arguments, StepScope scope, HasMetadata owner, Round round) {
+    private StepOutcome runDesired(
+            Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round, Membership membership) {
         Step step = arguments.step();
         ClusterObjects cluster = placements.clusterOf(step, owner).orElseThrow();
         DesiredObjects desired = cluster.desired();
@@ -120,8 +109,8 @@ record ObjectSteps(
                 cluster.requireKnown(step, owner);
             }
             return plan.isGuarded(step)
-                    ? round.membership().run(arguments, scope, owner, round.desired())
-                    : desired.run(arguments, scope, owner, round.desired());
+                    ? membership.run(arguments, scope, owner, round)
+                    : desired.run(arguments, scope, owner, round);
         } catch (Exception e) {
             Failure failure = Failure.of(scope.resource(), step.name(), e);
             List<? extends HasMetadata> live = desired.liveObjects(owner, step);
@@ -139,17 +128,34 @@ record ObjectSteps(
         return step.role() == Role.DESIRED ? placements.liveObjects(owner, step) : List.of();
     }
 
-    Report prune(HasMetadata owner, StepScope scope, Round round, Predicate<HasMetadata> held) {
+    /** Returns the awaited {@code @Desired} methods whose result is unknown, with their live objects. */
+    List<PresumedReadiness.Unchecked> findUnchecked(HasMetadata owner, StepScope scope) {
+        List<PresumedReadiness.Unchecked> methods = new ArrayList<>();
+        plan.steps(Role.DESIRED).forEach(step -> {
+            if (scope.resultOf(step.name()) instanceof StepResult.Unknown unknown
+                    && step.desiredAnnotation().awaited()) {
+                List<? extends HasMetadata> live = placements
+                        .findAvailableClusterOf(step, owner)
+                        .<List<? extends HasMetadata>>map(
+                                cluster -> cluster.desired().liveObjects(owner, step))
+                        .orElse(List.of());
+                methods.add(new PresumedReadiness.Unchecked(step, unknown.cause(), live));
+            }
+        });
+        return methods;
+    }
+
+    Report prune(HasMetadata owner, StepScope scope, Membership membership, Predicate<HasMetadata> held) {
         return pruners()
                 .prune(
                         owner,
                         scope,
-                        dependents ->
-                                round.membership().retention(owner, dependents).or(held));
+                        dependents -> membership.retention(owner, dependents).or(held));
     }
 
     /** Discards what is cached for a resource. */
-    void forget(Key resource) {
+    @Override
+    public void forget(Key resource) {
         home().related().releaseReferences(resource);
         placements.connections().forget(resource);
         placements.annotation().forget(resource);

@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.reconcile;
 
-import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import io.davit.operator.Events;
 import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.OperatorPlan;
@@ -12,8 +11,8 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.ValueCopy;
 import io.davit.operator.runtime.apply.Applier;
 import io.davit.operator.runtime.apply.DeletionLog;
+import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import io.davit.operator.runtime.apply.Ownership;
-import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.apply.PartialApplier;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.explain.Explanations;
@@ -27,6 +26,7 @@ import io.davit.operator.runtime.preview.DryRunWrites;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.call.BoundedCalls;
 import io.davit.operator.runtime.reconcile.call.CallLimiter;
+import io.davit.operator.runtime.reconcile.component.Component;
 import io.davit.operator.runtime.reconcile.dependent.ChangeExecutor;
 import io.davit.operator.runtime.reconcile.dependent.ChangePlanner;
 import io.davit.operator.runtime.reconcile.dependent.DependentCaches;
@@ -41,11 +41,14 @@ import io.davit.operator.runtime.reconcile.disruption.Guards;
 import io.davit.operator.runtime.reconcile.disruption.MemberClient;
 import io.davit.operator.runtime.reconcile.disruption.MemberMemory;
 import io.davit.operator.runtime.reconcile.disruption.MemberRevisions;
+import io.davit.operator.runtime.reconcile.disruption.Members;
 import io.davit.operator.runtime.reconcile.disruption.Membership;
 import io.davit.operator.runtime.reconcile.disruption.ObjectMembers;
 import io.davit.operator.runtime.reconcile.disruption.Procedures;
+import io.davit.operator.runtime.reconcile.disruption.Roster;
 import io.davit.operator.runtime.reconcile.disruption.RosterAnnotation;
 import io.davit.operator.runtime.reconcile.disruption.StatefulSetMembers;
+import io.davit.operator.runtime.reconcile.external.Effects;
 import io.davit.operator.runtime.reconcile.external.ExternalCalls;
 import io.davit.operator.runtime.reconcile.external.ExternalStates;
 import io.davit.operator.runtime.reconcile.finalization.CleanupArguments;
@@ -63,11 +66,12 @@ import io.davit.operator.runtime.reconcile.placement.PlacementAnnotation;
 import io.davit.operator.runtime.reconcile.placement.Placements;
 import io.davit.operator.runtime.reconcile.placement.TargetConnections;
 import io.davit.operator.runtime.reconcile.placement.TargetRuntime;
-import io.davit.operator.runtime.reconcile.rollout.Forecaster;
 import io.davit.operator.runtime.reconcile.rollout.Pacing;
 import io.davit.operator.runtime.reconcile.rollout.RolloutCoordinator;
+import io.davit.operator.runtime.reconcile.rollout.RolloutProgress;
 import io.davit.operator.runtime.reconcile.rollout.Rollouts;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
+import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.reconcile.step.ReadinessRules;
@@ -96,9 +100,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -192,10 +196,10 @@ final class OperatorFactory {
                         plan.writesStandardConditions()),
                 plan.steps(Role.TASK).flatMap(TaskCondition::conditionTypes).collect(Collectors.toSet()));
 
-        this.finalizer = new Finalizer(api, plan.name(), plan.formerFinalizers());
+        this.finalizer = new Finalizer(plan.name(), plan.formerFinalizers());
         this.calls = new BackgroundWork(clock, api.platform(), invoker.timer());
         this.boundedCalls = new BoundedCalls(calls, clock);
-        this.rosters = new RosterAnnotation(plan, api, caches.resources());
+        this.rosters = new RosterAnnotation(plan, api);
         this.memberClient = new MemberClient(plan.name(), api, deletions);
     }
 
@@ -237,8 +241,11 @@ final class OperatorFactory {
                         shared.clock(),
                         shared.leaderGuard()::isLeading));
         DisruptionSlots slots = newSlots(pacing);
-        RolloutCoordinator coordinator = new RolloutCoordinator(
-                plan, pacing, caches.resources(), api, shared.selectedNamespaces(), shared.clock());
+        UpdatePolicy updatePolicy = newUpdatePolicy(shared, pacing, objects, slots);
+        Effects.Factory effects = new Effects.Factory(
+                plan, resolver, calls, new TaskCopies(new FinishedTasks(plan), statusWriter), statusWriter);
+        Diagnosis diagnosis =
+                new Diagnosis(plan, new PodCauses(plan, objects.placements(), events, podLooks), statusWriter.reader());
         Reconciliation reconciliation = new Reconciliation(
                 plan,
                 new Preparation(plan, checks, finalizer, calls, home.pruner()),
@@ -246,19 +253,37 @@ final class OperatorFactory {
                 invoker,
                 objects,
                 newObserver(),
-                newProcedures(slots),
-                newRollouts(pacing, objects, slots, coordinator),
+                effects,
+                new Members.Factory(newProcedures(slots), newMemberships(objects), statusWriter.reader()),
+                updatePolicy,
                 readiness,
-                new Diagnosis(plan, new PodCauses(plan, objects.placements(), events, podLooks), statusWriter),
-                calls,
-                newTaskCopies(),
+                diagnosis,
                 statusWriter);
+        CurrentResource.Factory currentResources =
+                new CurrentResource.Factory(api, plan.name(), statusWriter.reader(), caches.resources());
+        TaskShutdown taskShutdown = new TaskShutdown(
+                api, caches.resources().scope().kind(), states, currentResources, effects, shared.clock());
+        SuspendedResources suspended = new SuspendedResources(plan.name(), finalizer);
+        Component components = Component.inOrder(
+                limiter,
+                objects,
+                diagnosis,
+                updatePolicy,
+                states,
+                reporter,
+                suspended,
+                podLooks,
+                calls,
+                taskShutdown, // after the calls have stopped
+                caches.optionalKinds(),
+                targets);
         Finalization finalization = newFinalization(objects);
-        Installation installation = new Installation(plan, api);
+        Installation installation = new Installation(plan);
         ResourceReconciler reconciler = new ResourceReconciler(
                 plan,
                 api,
                 caches.resources(),
+                currentResources,
                 states,
                 newMethodStates(shared.backoffFactory().get(), limiter),
                 reconciliation,
@@ -272,20 +297,19 @@ final class OperatorFactory {
                         installation,
                         objects,
                         statusWriter,
-                        newTaskCopies(),
+                        effects,
                         reporter),
-                new SuspendedResources(api, plan.name(), finalizer),
+                suspended,
                 objects,
                 calls,
                 limiter,
                 statusWriter,
                 reporter,
+                components,
                 readyMessageDelay);
         ResourceQueue queue = new ResourceQueue(
-                plan.name(), caches, states, reconciler, reporter, newUnwatchedResources(), coordinator, shared);
-        if (pacing.appliesTo(plan)) {
-            coordinator.registerMeters(shared.telemetry(), shared.leaderGuard()::isLeading);
-        }
+                plan.name(), caches, states, reconciler, reporter, newUnwatchedResources(), taskShutdown, shared);
+        updatePolicy.connect(queue::timer, queue::enqueue);
         subscribe(queue, shared.eventRecorder());
         podLooks.setEnqueueListener(queue::enqueue);
         return new RunningOperator(
@@ -293,13 +317,12 @@ final class OperatorFactory {
                 caches,
                 queue,
                 calls,
-                podLooks,
+                limiter,
                 reporter.explanations(),
                 objects.placements(),
                 cluster -> subscribe(cluster, queue, shared.eventRecorder()),
                 stateAnnotation,
-                new TaskShutdown(
-                        api, caches.resources().scope().kind(), states, statusWriter, newTaskCopies(), shared.clock()));
+                components);
     }
 
     OperatorPreview newPreview(DryRunWrites writes, InformerFactory informers, InstantSource clock) {
@@ -314,15 +337,16 @@ final class OperatorFactory {
                 informers,
                 caches,
                 newUnwatchedResources(),
-                statusWriter::isReady,
+                resources -> RolloutProgress.predictOrder(resources, statusWriter.reader()::isReady),
                 new PreviewReconciliation(
                         plan,
                         checks,
                         resolver,
                         objects,
+                        newMemberships(objects),
                         newObserver(),
                         newFinalization(objects),
-                        new Installation(plan, api),
+                        new Installation(plan),
                         newExternalStates(
                                 new Backoff<>(Duration.ofSeconds(1), Duration.ofSeconds(1), 1),
                                 new CallLimiter(1, calls::enqueue)),
@@ -333,7 +357,8 @@ final class OperatorFactory {
         EventMapper mapper = new EventMapper(home.metadata(), home.applier(), recorder, queue);
         queue.subscribe();
         caches.resources().onChange(mapper::onResourceChange);
-        caches.resources().onChange(new StatusChanges(plan.name(), statusWriter, queue::enqueue)::onResourceChange);
+        caches.resources()
+                .onChange(new StatusChanges(plan.name(), statusWriter.reader(), queue::enqueue)::onResourceChange);
         subscribe(home, queue, recorder);
         if (memberPods != null) {
             memberPods.onChange(
@@ -386,14 +411,14 @@ final class OperatorFactory {
         return new ObjectSteps(
                 plan,
                 invoker,
-                new Placements(plan, home, targets, new PlacementAnnotation(plan.name(), api)),
+                new Placements(plan, home, targets, new PlacementAnnotation(plan.name())),
                 new PartialObjects(plan, invoker, api, new PartialApplier(api, plan.name())),
-                guarded,
-                (memory, store) -> new Membership(plan, guarded, resolver, rosters, pruner.planner(), memory, store));
+                guarded);
     }
 
-    private TaskCopies newTaskCopies() {
-        return new TaskCopies(new FinishedTasks(plan), api, statusWriter);
+    private BiFunction<MemberMemory, Consumer<Roster>, Membership> newMemberships(ObjectSteps objects) {
+        return (memory, store) -> new Membership(
+                plan, objects.guarded(), resolver, rosters, home.pruner().planner(), memory, store);
     }
 
     private Observer newObserver() {
@@ -401,37 +426,22 @@ final class OperatorFactory {
     }
 
     private DisruptionSlots newSlots(Pacing pacing) {
-        DisruptionSlots slots = new DisruptionSlots(
-                pacing.maxConcurrentDisruptions(), pacing.appliesTo(plan), caches.resources(), rosters);
+        DisruptionSlots slots = new DisruptionSlots(pacing.disruptionSlotsOf(plan), caches.resources(), rosters);
         if (plan.has(Role.GUARD)) {
             slots.addIndex();
         }
         return slots;
     }
 
-    private Rollouts newRollouts(
-            Pacing pacing, ObjectSteps objects, DisruptionSlots slots, RolloutCoordinator coordinator) {
-        Forecaster forecaster = new Forecaster(
-                plan,
-                resolver,
-                scope -> arguments -> objects.runReadOnly(arguments, scope, scope.resource()),
-                newObserver(),
-                home.desired().planner(),
-                objects.guarded(),
-                home.pruner());
-        return new Rollouts(
-                plan,
-                pacing,
-                api,
-                caches.resources(),
-                home.dependents(),
-                home.related(),
-                statusWriter,
-                events,
-                slots,
-                forecaster,
-                coordinator,
-                new ConcurrentHashMap<>());
+    private UpdatePolicy newUpdatePolicy(
+            SharedRuntime shared, Pacing pacing, ObjectSteps objects, DisruptionSlots slots) {
+        if (!pacing.appliesTo(plan)) {
+            return UpdatePolicy.NONE;
+        }
+        RolloutCoordinator coordinator = new RolloutCoordinator(
+                plan, pacing, caches.resources(), api, shared.selectedNamespaces(), shared.clock());
+        coordinator.registerMeters(shared.telemetry(), shared.leaderGuard()::isLeading);
+        return Rollouts.create(objects, resolver, newObserver(), slots, statusWriter, events, coordinator);
     }
 
     private Procedures newProcedures(DisruptionSlots slots) {
@@ -441,7 +451,7 @@ final class OperatorFactory {
 
     private Function<HasMetadata, MethodStates> newMethodStates(Backoff<?> backoff, CallLimiter limiter) {
         ExternalStates external = newExternalStates(backoff, limiter);
-        TaskCalls taskCalls = new TaskCalls(plan, invoker, calls, api, statusWriter, caches.resources());
+        TaskCalls taskCalls = new TaskCalls(plan, invoker, calls, api, statusWriter.reader(), caches.resources());
         SpecRevisions revisions = plan.storesAcceptedSpec() ? new SpecRevisions(api, home.metadata()) : null;
         Map<Step, TaskTransitions> transitions = new LinkedHashMap<>();
         plan.steps(Role.TASK).forEach(step -> transitions.put(step, new TaskTransitions(step, backoff)));
@@ -463,10 +473,10 @@ final class OperatorFactory {
                 plan,
                 api,
                 stateAnnotation,
-                new ExternalCalls(invoker, calls, limiter, statusWriter, api),
+                new ExternalCalls(invoker, calls, limiter, statusWriter.reader(), api),
                 events,
                 caches.resources(),
-                statusWriter,
+                statusWriter.reader(),
                 backoff);
     }
 
@@ -477,12 +487,12 @@ final class OperatorFactory {
                 plan.name(),
                 finalizer,
                 calls,
-                new ExternalCleanup(externalPlan, rules, inputs, resolver, checks, statusWriter, events),
+                new ExternalCleanup(externalPlan, rules, inputs, resolver, checks, statusWriter.reader(), events),
                 objects.pruners());
     }
 
     private UnwatchedResources newUnwatchedResources() {
         return new UnwatchedResources(
-                plan, api, caches.resources(), home.dependents(), finalizer, new Installation(plan, api));
+                plan, api, caches.resources(), home.dependents(), finalizer, new Installation(plan));
     }
 }

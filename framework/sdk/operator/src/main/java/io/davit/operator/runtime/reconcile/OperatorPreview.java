@@ -16,7 +16,6 @@ import io.davit.operator.runtime.preview.Finding;
 import io.davit.operator.runtime.preview.PackagedCrdDefaulter;
 import io.davit.operator.runtime.preview.PreviewReport;
 import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
-import io.davit.operator.runtime.reconcile.rollout.RolloutProgress;
 import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.schedule.OperatorClock;
@@ -27,7 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Reports what an operator would do to each of its resources, without changing anything. */
@@ -38,7 +37,7 @@ public final class OperatorPreview implements AutoCloseable {
     private final InformerFactory informerFactory;
     private final OperatorCaches caches;
     private final UnwatchedResources unwatched;
-    private final Predicate<HasMetadata> isReady;
+    private final Function<List<HasMetadata>, List<String>> rolloutOrder;
     private final PreviewReconciliation reconciliation;
     private final List<Key> disrupted = new ArrayList<>();
 
@@ -49,9 +48,9 @@ public final class OperatorPreview implements AutoCloseable {
             InformerFactory informerFactory,
             OperatorCaches caches,
             UnwatchedResources unwatched,
-            Predicate<HasMetadata> isReady,
+            Function<List<HasMetadata>, List<String>> rolloutOrder,
             PreviewReconciliation reconciliation) {
-        this.isReady = isReady;
+        this.rolloutOrder = rolloutOrder;
         this.api = api;
         this.dryRunWrites = dryRunWrites;
         this.targets = targets;
@@ -123,11 +122,9 @@ public final class OperatorPreview implements AutoCloseable {
 
     /** Returns a line for each resource in which {@link #run} has found a disruption, in the order of a paced rollout. */
     public List<String> predictRolloutOrder() {
-        return RolloutProgress.predictOrder(
-                disrupted.stream()
-                        .flatMap(key -> caches.resources().get(key).stream())
-                        .toList(),
-                isReady);
+        return rolloutOrder.apply(disrupted.stream()
+                .flatMap(key -> caches.resources().get(key).stream())
+                .toList());
     }
 
     private List<Finding> previewUnwatched(Key key) {

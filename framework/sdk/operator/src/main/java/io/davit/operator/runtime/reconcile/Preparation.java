@@ -132,7 +132,7 @@ record Preparation(
 
     private static void add(Finalizer finalizer, CurrentResource resource, ExternalState state) {
         if (!finalizer.isPresentOn(resource.get())) {
-            resource.wrote(finalizer.addTo(resource.get()));
+            finalizer.addTo(resource);
             state.load(resource.get());
         }
     }

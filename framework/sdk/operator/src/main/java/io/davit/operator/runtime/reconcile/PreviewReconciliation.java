@@ -6,14 +6,16 @@ import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.preview.Finding;
+import io.davit.operator.runtime.reconcile.dependent.DesiredRound;
 import io.davit.operator.runtime.reconcile.disruption.MemberMemory;
+import io.davit.operator.runtime.reconcile.disruption.Membership;
+import io.davit.operator.runtime.reconcile.disruption.Roster;
 import io.davit.operator.runtime.reconcile.external.ExternalStates;
 import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage;
 import io.davit.operator.runtime.reconcile.finalization.Installation;
 import io.davit.operator.runtime.reconcile.observation.Observations;
 import io.davit.operator.runtime.reconcile.observation.Observer;
-import io.davit.operator.runtime.reconcile.rollout.RolloutPass;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.MethodWalk;
@@ -31,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /**
  * The part of a reconciliation that determines dependent objects. It calls no method that has side effects or depends
@@ -42,6 +46,7 @@ record PreviewReconciliation(
         SpecChecks checks,
         ArgumentResolver resolver,
         ObjectSteps objects,
+        BiFunction<MemberMemory, Consumer<Roster>, Membership> memberships,
         Observer observer,
         Finalization finalization,
         Installation installation,
@@ -74,7 +79,8 @@ record PreviewReconciliation(
     /** Returns empty if a method has run without seeing an object that was then adopted. */
     private Optional<List<Finding>> attemptSteps(HasMetadata resource, Report adoptions) {
         StepScope scope = new StepScope(resource, clock.instant(), step -> objects.previousResult(resource, step));
-        ObjectSteps.Round round = objects.begin(new MemberMemory(), roster -> {}, RolloutPass.NONE);
+        DesiredRound round = DesiredRound.ungated();
+        Membership membership = memberships.apply(new MemberMemory(), roster -> {});
         Observations observations = observer.begin(scope);
         List<Finding> findings = new ArrayList<>();
 
@@ -97,14 +103,14 @@ record PreviewReconciliation(
                         scope,
                         arguments -> step.selectsTarget()
                                 ? objects.selectTarget(arguments, scope, resource, added -> annotate(resource, added))
-                                : objects.run(arguments, scope, resource, round)));
+                                : objects.run(arguments, scope, resource, round, membership)));
             }
             return Optional.empty();
         }));
         if (report.conflict() instanceof StaleObjectException conflict && conflict.isCausedByAdoption()) {
             return Optional.empty();
         }
-        findings.addAll(round.membership().preview(scope));
+        findings.addAll(membership.preview(scope));
         report = report.and(observations.report()).and(objects.pruners().pruneEventually(resource, scope));
         findings.addAll(toFindings(objects.placements().nameTargets(report, scope)));
         return Optional.of(findings);

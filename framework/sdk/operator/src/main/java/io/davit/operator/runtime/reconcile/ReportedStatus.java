@@ -31,7 +31,7 @@ record ReportedStatus(@Nullable Object status, List<Condition> conditions, boole
     /** Keeps what the methods that take the problems have last reported, because a cause is still being looked for. */
     static ReportedStatus keepingProblems(
             OperatorPlan plan, StepScope scope, StatusWriter<?> writer, HasMetadata stored) {
-        return of(plan, scope, writer, writer.storedConditions(stored), true);
+        return of(plan, scope, writer, writer.reader().storedConditions(stored), true);
     }
 
     private static ReportedStatus of(

@@ -8,7 +8,6 @@ import io.davit.operator.runtime.metrics.ReconcileOutcome;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
 import io.davit.operator.runtime.reconcile.reuse.ChangedDependent;
-import io.davit.operator.runtime.reconcile.rollout.RolloutCoordinator;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.workqueue.ControllerLoop;
@@ -32,11 +31,6 @@ import org.slf4j.LoggerFactory;
 public final class ResourceQueue {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceQueue.class);
 
-    /** The keys of the scan for unwatched resources, and of the rollout. No object has a blank name. */
-    private static final Key SCAN_KEY = new Key(null, "");
-
-    private static final Key ROLLOUT_KEY = new Key(null, " ");
-
     private final String name;
     private final OperatorCaches caches;
     private final InformerCache<HasMetadata> resources;
@@ -44,9 +38,11 @@ public final class ResourceQueue {
     private final ResourceReconciler reconciler;
     private final ResultReporter reporter;
     private final UnwatchedResources unwatched;
-    private final RolloutCoordinator rollout;
+    private final TaskShutdown taskShutdown;
     private final SharedRuntime shared;
     private final ControllerLoop loop;
+    private final Map<Key, Runnable> timers = new ConcurrentHashMap<>();
+    private final Key scanKey;
 
     /** The resources that were created, changed or deleted before the start, and not reconciled since. */
     private final Set<Key> changedBeforeStart = ConcurrentHashMap.newKeySet();
@@ -61,9 +57,8 @@ public final class ResourceQueue {
             ResourceReconciler reconciler,
             ResultReporter reporter,
             UnwatchedResources unwatched,
-            RolloutCoordinator rollout,
+            TaskShutdown taskShutdown,
             SharedRuntime shared) {
-        this.rollout = rollout;
         this.name = name;
         this.caches = caches;
         this.resources = caches.resources();
@@ -71,8 +66,25 @@ public final class ResourceQueue {
         this.reconciler = reconciler;
         this.reporter = reporter;
         this.unwatched = unwatched;
+        this.taskShutdown = taskShutdown;
         this.shared = shared;
         this.loop = shared.newControllerLoop(name, new Handler());
+        this.scanKey = register(this::enqueueUnwatched);
+    }
+
+    /**
+     * Returns a function that sets when an action runs, in place of any earlier time. The workers run it, so it waits like
+     * a resource while this replica does not lead.
+     */
+    Consumer<Instant> timer(Runnable action) {
+        Key key = register(action);
+        return time -> loop.requeueAt(key, time);
+    }
+
+    private Key register(Runnable action) {
+        Key key = new Key(null, " ".repeat(timers.size())); // no object has a blank name
+        timers.put(key, action);
+        return key;
     }
 
     /** Enqueues a watched resource, and makes its {@code @External} methods due. */
@@ -91,19 +103,19 @@ public final class ResourceQueue {
         addToBacklog(
                 resources.keys().stream().filter(acquired),
                 key -> resources.get(key).filter(reconciler::isOutdated).isPresent());
-        loop.addToBacklog(SCAN_KEY);
+        loop.addToBacklog(scanKey);
     }
 
     /** Starts over as after a restart, because another replica may have reconciled the resources. */
     public void startTerm() {
-        rollout.reset();
+        reconciler.components().startTerm();
         states.expireAll().forEach(loop::addToBacklog);
     }
 
     /** Enqueues the resources that left the watch while no operator was running. */
     public void enqueueUnwatched() {
         if (!started) {
-            loop.addToBacklog(SCAN_KEY); // suspended until the caches have synced
+            loop.addToBacklog(scanKey); // suspended until the caches have synced
             return;
         }
         try {
@@ -115,16 +127,15 @@ public final class ResourceQueue {
                     loop.addToBacklog(key);
                 }
             });
-            loop.resetBackoff(SCAN_KEY);
+            loop.resetBackoff(scanKey);
         } catch (RuntimeException e) {
             LOG.warn("{} could not list the resources that left its selector: {}", name, e.getMessage());
-            loop.requeueWithBackoff(SCAN_KEY);
+            loop.requeueWithBackoff(scanKey);
         }
     }
 
     /** Registers the queue's listeners, before the informers start. */
     void subscribe() {
-        rollout.connect(time -> loop.requeueAt(ROLLOUT_KEY, time), this::enqueue);
         caches.served().forEach(cache -> cache.onAccessRestored(this::resume));
         shared.selectedNamespaces().onChange(this::enqueueNamespace);
         resources.onEviction(resource -> discard(Key.of(resource)));
@@ -174,8 +185,6 @@ public final class ResourceQueue {
     void close() {
         started = false;
         loop.close();
-        rollout.close();
-        reporter.meters().close();
     }
 
     private void addToBacklog(Stream<Key> keys, Predicate<Key> first) {
@@ -188,7 +197,7 @@ public final class ResourceQueue {
     private void resume() {
         if (started) {
             loop.resume();
-            loop.addToBacklog(SCAN_KEY);
+            loop.addToBacklog(scanKey);
         }
     }
 
@@ -198,7 +207,7 @@ public final class ResourceQueue {
             resources.keys().stream()
                     .filter(key -> namespace.equals(key.namespace()))
                     .forEach(key -> enqueue(key, "the labels of its namespace changed"));
-            loop.addToBacklog(SCAN_KEY);
+            loop.addToBacklog(scanKey);
         }
     }
 
@@ -208,14 +217,7 @@ public final class ResourceQueue {
         BackgroundWork calls = reconciler.backgroundWork();
         calls.interruptLongRunningCalls(key);
         if (calls.activeCallsFor(key).findAny().isEmpty()) {
-            new TaskShutdown(
-                            shared.api(),
-                            resources.scope().kind(),
-                            states,
-                            reconciler.statusWriter(),
-                            reconciler.reconciliation().taskCopies(),
-                            shared.clock())
-                    .storeOutcomesOfUnserved(key);
+            taskShutdown.storeOutcomesOfUnserved(key);
             discard(key);
         }
     }
@@ -227,7 +229,7 @@ public final class ResourceQueue {
     }
 
     private void forget(Key key) {
-        reconciler.forget(key);
+        reconciler.components().forget(key);
         loop.forget(key);
         requeued.remove(key);
     }
@@ -287,10 +289,8 @@ public final class ResourceQueue {
 
         @Override
         public void runIfAllowed(Key key, Runnable reconciliation) {
-            if (key.equals(SCAN_KEY)) {
-                enqueueUnwatched();
-            } else if (key.equals(ROLLOUT_KEY)) {
-                rollout.poll();
+            if (timers.get(key) instanceof Runnable action) {
+                action.run();
             } else if (!shared.selectedNamespaces().contains(key.namespace())) {
                 release(key);
             } else if (!shared.shards().runIfActive(key, () -> runThrottled(key, reconciliation))) {

@@ -15,6 +15,7 @@ import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.reconcile.ResourceState.ObjectChanges;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.call.CallLimiter;
+import io.davit.operator.runtime.reconcile.component.Component;
 import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage.Cause;
 import io.davit.operator.runtime.reconcile.finalization.Installation;
@@ -46,6 +47,7 @@ record ResourceReconciler(
         OperatorPlan plan,
         ApiClient api,
         InformerCache<HasMetadata> resources,
+        CurrentResource.Factory currentResources,
         ResourceStates states,
         Function<HasMetadata, MethodStates> methodStates,
         Reconciliation reconciliation,
@@ -58,6 +60,7 @@ record ResourceReconciler(
         CallLimiter limiter,
         StatusWriter<HasMetadata> statusWriter,
         ResultReporter reporter,
+        Component components,
         Duration readyMessageDelay) {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceReconciler.class);
 
@@ -76,7 +79,7 @@ record ResourceReconciler(
             if (isCacheBehind(key)) {
                 return RETRY_WITH_BACKOFF;
             }
-            forget(key);
+            components.forget(key);
         }
         ResourceState state = states.getOrCreate(key);
         state.setReconciling(true);
@@ -133,21 +136,10 @@ record ResourceReconciler(
     /** Returns whether a resource has changed since it was last reconciled. */
     boolean isOutdated(HasMetadata resource) {
         try {
-            return resource.isMarkedForDeletion() || !statusWriter.isCurrentGenerationObserved(resource);
+            return resource.isMarkedForDeletion() || !statusWriter.reader().isCurrentGenerationObserved(resource);
         } catch (IllegalArgumentException e) {
             return true; // the reconciliation reports a status that cannot be serialized
         }
-    }
-
-    /** Discards what is in memory about a resource. */
-    void forget(Key key) {
-        limiter.withdraw(key);
-        objects.forget(key);
-        reconciliation.diagnosis().forget(key);
-        reconciliation.rollouts().forget(key);
-        states.reset(key);
-        reporter.forget(key);
-        suspended.forget(key);
     }
 
     private ReconcileResult reconcileWatched(HasMetadata resource, Optional<ObjectChanges> changes, Instant now) {
@@ -174,8 +166,8 @@ record ResourceReconciler(
         if (!resource.isMarkedForDeletion()) {
             installation.adopt(current);
         }
-        Reuse reuse = new Reuse(
-                objects.placements(), reconciliation.rollouts().pacing().appliesTo(plan));
+        Reuse reuse =
+                new Reuse(objects.placements(), reconciliation.updatePolicy().needsEveryResult());
         changes.ifPresent(each -> reuse.offer(each.lastResults(), current.get(), each.dependents(), now));
         Instant messageDueAt = state.messageDueAt(now, readyMessageDelay);
         Reconciliation.Occasion occasion = new Reconciliation.Occasion(
@@ -195,16 +187,7 @@ record ResourceReconciler(
                 .filter(updated -> EventMapper.triggersReconcile(new ObjectChange<>(current.get(), updated)))
                 .isPresent();
         if (!changed && versionOf(current.get()).equals(versionOf(resource))) {
-            // The events of a rollout end when the resource becomes ready.
-            boolean active = result.report().hasProblems()
-                    || (changes.isPresent()
-                            && statusWriter.notReadySince(resource).isEmpty());
-            HasMetadata latest = result.updated().orElse(resource);
-            state.setLastResults(reuse.finish(
-                    latest,
-                    () -> result.updated().isPresent() && statusWriter.reportsDiffer(resource, latest),
-                    active,
-                    now));
+            state.setLastResults(reuse.finish(resource, result.updated(), result.report(), statusWriter, now));
         }
         Report report =
                 result.report().and(reuse.requeue()).and(Requeue.at(result.messageDelayed() ? messageDueAt : null));
@@ -260,7 +243,7 @@ record ResourceReconciler(
             case NOTHING -> new ReconcileResult.Gone();
             case RETRY -> RETRY_WITH_BACKOFF;
             case AWAIT_DELETION -> {
-                forget(key); // another installation may work on it before it returns
+                components.forget(key); // another installation may work on it before it returns
                 suspended.remember(current.get());
                 yield RETRY_WITH_BACKOFF;
             }
@@ -274,13 +257,13 @@ record ResourceReconciler(
             if (!backgroundWork.cancelAll(key)) {
                 return null;
             }
-            states.reset(key);
+            states.forget(key);
         }
         return states.getOrCreate(key).getOrCreateMethodStates(plan, () -> methodStates.apply(resource));
     }
 
     private CurrentResource track(HasMetadata resource, MethodStates methods) {
-        return new CurrentResource(resource, methods.external().store(), statusWriter, resources);
+        return currentResources.track(resource, methods.external().store());
     }
 
     /** Reports a failure outside of the methods, such as a rejected finalizer, as far as the API server allows. */

@@ -1,13 +1,14 @@
 package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.reconcile.component.Component;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** The {@link ResourceState} of each of an operator's resources. */
-final class ResourceStates {
+final class ResourceStates implements Component {
 
     private final Map<Key, ResourceState> statesByKey = new ConcurrentHashMap<>();
 
@@ -16,7 +17,7 @@ final class ResourceStates {
         return statesByKey.computeIfAbsent(key, any -> new ResourceState());
     }
 
-    /** Records why a resource is enqueued, atomically with respect to {@link #reset}. */
+    /** Records why a resource is enqueued, atomically with respect to {@link #forget}. */
     void record(Key key, Consumer<ResourceState> recorder) {
         statesByKey.compute(key, (any, existing) -> {
             ResourceState state = existing == null ? new ResourceState() : existing;
@@ -26,7 +27,8 @@ final class ResourceStates {
     }
 
     /** Discards the state of a resource, except for the reason of a reconciliation that is still queued. */
-    void reset(Key key) {
+    @Override
+    public void forget(Key key) {
         statesByKey.computeIfPresent(
                 key,
                 (any, old) -> old.consumeEnqueueReason()

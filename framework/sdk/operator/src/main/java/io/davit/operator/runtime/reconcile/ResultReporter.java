@@ -6,6 +6,7 @@ import io.davit.operator.runtime.explain.Explanation;
 import io.davit.operator.runtime.explain.Explanation.Action;
 import io.davit.operator.runtime.explain.Explanations;
 import io.davit.operator.runtime.monitoring.ResourceMeters;
+import io.davit.operator.runtime.reconcile.component.Component;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
@@ -22,7 +23,8 @@ record ResultReporter(
         Explanations explanations,
         EventRecorder events,
         StatusWriter<HasMetadata> statusWriter,
-        ResourceMeters meters) {
+        ResourceMeters meters)
+        implements Component {
     /** Users set the log level by this name. */
     private static final Logger LOG = LoggerFactory.getLogger(RunningOperator.class);
 
@@ -80,9 +82,15 @@ record ResultReporter(
         events.record(resource, operatorName, EventRecorder.Type.Warning, problem.reason(), problem.toString());
     }
 
-    void forget(Key resource) {
+    @Override
+    public void forget(Key resource) {
         explanations.remove(resource.toString());
         meters.forget(resource);
+    }
+
+    @Override
+    public void close() {
+        meters.close();
     }
 
     private static String summarize(List<Action> actions) {

@@ -6,7 +6,8 @@ import io.davit.operator.runtime.explain.Explanations;
 import io.davit.operator.runtime.explain.ResourceReport;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
-import io.davit.operator.runtime.reconcile.diagnosis.PodLooks;
+import io.davit.operator.runtime.reconcile.call.CallLimiter;
+import io.davit.operator.runtime.reconcile.component.Component;
 import io.davit.operator.runtime.reconcile.placement.ClusterObjects;
 import io.davit.operator.runtime.reconcile.placement.Placements;
 import io.davit.operator.runtime.reconcile.placement.TargetConnections;
@@ -28,30 +29,30 @@ public final class RunningOperator implements AutoCloseable {
     private final OperatorCaches caches;
     private final ResourceQueue queue;
     private final BackgroundWork calls;
-    private final PodLooks podLooks;
+    private final CallLimiter limiter;
     private final Explanations explanations;
     private final Placements placements;
     private final Consumer<ClusterObjects> targetSubscriber;
     private final StateAnnotation stateAnnotation;
-    private final TaskShutdown taskShutdown;
+    private final Component components;
 
     RunningOperator(
             OperatorPlan plan,
             OperatorCaches caches,
             ResourceQueue queue,
             BackgroundWork calls,
-            PodLooks podLooks,
+            CallLimiter limiter,
             Explanations explanations,
             Placements placements,
             Consumer<ClusterObjects> targetSubscriber,
             StateAnnotation stateAnnotation,
-            TaskShutdown taskShutdown) {
-        this.taskShutdown = taskShutdown;
+            Component components) {
+        this.components = components;
         this.plan = plan;
         this.caches = caches;
         this.queue = queue;
         this.calls = calls;
-        this.podLooks = podLooks;
+        this.limiter = limiter;
         this.explanations = explanations;
         this.placements = placements;
         this.targetSubscriber = targetSubscriber;
@@ -84,7 +85,7 @@ public final class RunningOperator implements AutoCloseable {
 
     /** Returns the number of external calls that wait for a slot. */
     public int waitingCallCount() {
-        return queue.reconciler().limiter().waitingCount();
+        return limiter.waitingCount();
     }
 
     public Explanations explanations() {
@@ -131,11 +132,11 @@ public final class RunningOperator implements AutoCloseable {
     }
 
     public boolean isIdle() {
-        return targets().isIdle()
+        // Each can give work to the other just before it becomes idle.
+        return components.isIdle()
                 && queue.isIdle()
-                && calls.isIdle()
-                && podLooks.isIdle()
-                && queue.isIdle() // a look enqueues before it ends
+                && components.isIdle()
+                && queue.isIdle()
                 && caches.served().allMatch(InformerCache::isCaughtUp);
     }
 
@@ -146,10 +147,6 @@ public final class RunningOperator implements AutoCloseable {
     @Override
     public void close() {
         queue.close();
-        podLooks.close();
-        calls.stopAll();
-        taskShutdown.storeOutcomes();
-        caches.optionalKinds().close();
-        targets().close();
+        components.close();
     }
 }

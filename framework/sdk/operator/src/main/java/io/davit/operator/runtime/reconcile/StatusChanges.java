@@ -6,7 +6,7 @@ import io.davit.operator.runtime.api.StatusManagers;
 import io.davit.operator.runtime.reconcile.task.TaskCondition;
 import io.davit.operator.runtime.reconcile.task.TaskNames;
 import io.davit.operator.runtime.status.SharedReadiness;
-import io.davit.operator.runtime.status.StatusWriter;
+import io.davit.operator.runtime.status.StatusReader;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
@@ -24,13 +24,13 @@ import java.util.stream.Collectors;
 final class StatusChanges {
 
     private final String operatorName;
-    private final StatusWriter<?> statusWriter;
+    private final StatusReader statusReader;
     private final BiConsumer<Key, String> enqueue;
     private final Map<Key, Set<String>> answeredManagers = new ConcurrentHashMap<>();
 
-    StatusChanges(String operatorName, StatusWriter<?> statusWriter, BiConsumer<Key, String> enqueue) {
+    StatusChanges(String operatorName, StatusReader statusReader, BiConsumer<Key, String> enqueue) {
         this.operatorName = operatorName;
-        this.statusWriter = statusWriter;
+        this.statusReader = statusReader;
         this.enqueue = enqueue;
     }
 
@@ -50,8 +50,8 @@ final class StatusChanges {
                 && !oldManagers.anyAppliedTypeEndsWith(TaskCondition.OUTCOME_SUFFIX)) {
             return false;
         }
-        List<Condition> oldConditions = statusWriter.storedConditions(before);
-        List<Condition> newConditions = statusWriter.storedConditions(after);
+        List<Condition> oldConditions = statusReader.storedConditions(before);
+        List<Condition> newConditions = statusReader.storedConditions(after);
         if (oldConditions.equals(newConditions)) {
             return false;
         }

@@ -5,17 +5,15 @@ import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.runtime.apply.StaleObjectException;
-import io.davit.operator.runtime.reconcile.step.Report;
-import io.davit.operator.runtime.reconcile.task.TaskCopies;
+import io.davit.operator.runtime.reconcile.component.Component;
+import io.davit.operator.runtime.reconcile.external.Effects;
+import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.task.TaskMethod;
-import io.davit.operator.runtime.reconcile.task.Tasks;
 import io.davit.operator.runtime.status.Problem;
-import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -26,9 +24,10 @@ record TaskShutdown(
         ApiClient api,
         Kind<HasMetadata> kind,
         ResourceStates states,
-        StatusWriter<HasMetadata> statusWriter,
-        TaskCopies copies,
-        InstantSource clock) {
+        CurrentResource.Factory resources,
+        Effects.Factory effects,
+        InstantSource clock)
+        implements Component {
 
     private static final Logger LOG = LoggerFactory.getLogger(TaskShutdown.class);
     private static final int MAX_ATTEMPTS = 3;
@@ -38,7 +37,9 @@ record TaskShutdown(
     private static final Problem UNSERVED = new Problem(
             null, Problem.Severity.WAITING, Problem.PROGRESSING, "waits until an operator serves its namespace again");
 
-    void storeOutcomes() {
+    /** The calls must have stopped. */
+    @Override
+    public void close() {
         for (Map.Entry<Key, ResourceState> each : states.entries()) {
             if (!tryStore(each.getKey(), each.getValue(), STOPPED)) {
                 return; // each request to an unreachable server would delay the shutdown
@@ -84,12 +85,8 @@ record TaskShutdown(
     }
 
     private void write(HasMetadata resource, MethodStates methods, Problem cause) {
-        Instant now = clock.instant();
-        Tasks tasks = new Tasks(methods.tasks(), resource, methods.external().guard()::requireNewWorkPermitted);
-        Report report = tasks.advance(now).and(Report.of(cause));
-        statusWriter
-                .write(resource, tasks.reportedStatus().orElse(null), tasks.conditions(), report.problems(), now)
-                .updated()
-                .ifPresent(stored -> copies.save(stored, tasks));
+        CurrentResource current = resources.track(resource, methods.external().store());
+        effects.resume(current, methods.external(), methods.tasks(), clock.instant())
+                .storeOutcomes(cause);
     }
 }

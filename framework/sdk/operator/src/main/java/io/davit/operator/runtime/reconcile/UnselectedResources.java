@@ -2,18 +2,15 @@ package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.reconcile.external.Effects;
 import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage.Cause;
 import io.davit.operator.runtime.reconcile.finalization.Installation;
 import io.davit.operator.runtime.reconcile.placement.PlacementAnnotation;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Report;
-import io.davit.operator.runtime.reconcile.task.TaskCopies;
-import io.davit.operator.runtime.reconcile.task.Tasks;
 import io.davit.operator.runtime.state.InstallationMark;
 import io.davit.operator.runtime.status.Problem;
-import io.davit.operator.runtime.status.StatusContent;
-import io.davit.operator.runtime.status.StatusTolerance;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
@@ -28,7 +25,7 @@ record UnselectedResources(
         Installation installation,
         ObjectSteps objects,
         StatusWriter<HasMetadata> statusWriter,
-        TaskCopies taskCopies,
+        Effects.Factory effects,
         ResultReporter reporter) {
 
     /** What remains to be done for a resource. */
@@ -105,27 +102,9 @@ record UnselectedResources(
                 .equals(before.getMetadata().getResourceVersion());
     }
 
-    /** The write is conditional, because another installation may have taken over meanwhile. */
+    /** A task that ended as the resource left must not run again. */
     private void writeStatus(CurrentResource resource, MethodStates methods, List<Problem> problems, Instant now) {
-        taskCopies.restore(resource, methods.external()::restoredSubjectOf, now);
-        // A task that ended as the resource left must not run again.
-        Tasks tasks = new Tasks(methods.tasks(), resource.get(), any -> {});
-        tasks.advance(now);
-        statusWriter
-                .write(
-                        resource.get(),
-                        new StatusContent(
-                                tasks.reportedStatus().orElse(null),
-                                tasks.conditions(),
-                                false,
-                                problems,
-                                List.of(),
-                                true,
-                                StatusTolerance.NONE),
-                        now)
-                .updated()
-                .ifPresent(resource::wrote);
-        taskCopies.save(resource, tasks);
+        effects.open(resource, methods.external(), methods.tasks(), now).storeOutcomesIfUnchanged(problems);
     }
 
     private Next report(CurrentResource resource, Report report) {

@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,7 +9,6 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.operator.runtime.api.StatusManagers;
 import io.davit.operator.runtime.api.UncachedMetadataReader;
-import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -20,10 +18,8 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -33,11 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** Writes a resource's status if it has changed. */
 public final class StatusWriter<P extends HasMetadata> {
 
-    public static final String UPDATE_PENDING_TYPE = "UpdatePending";
-
-    /** They identify the runtime's condition after a restore, which gives it another field manager. */
-    private static final Set<String> UPDATE_PENDING_REASONS = Set.of("WaitingForTurn", "Skipped", "RolloutHalted");
-
     /** The server may name only one undeclared field in each rejection. */
     private static final int MAX_APPLY_ATTEMPTS = 7;
 
@@ -46,6 +37,7 @@ public final class StatusWriter<P extends HasMetadata> {
 
     private final ApiClient api;
     private final ConditionPolicy policy;
+    private final StatusReader reader;
     private final Kind<P> kind;
     private final String fieldManager;
     private final StatusClass statusClass;
@@ -79,6 +71,7 @@ public final class StatusWriter<P extends HasMetadata> {
         this.beforeWrite = beforeWrite;
         this.policy = policy;
         this.api = api;
+        this.reader = new StatusReader(api, policy);
         this.kind = kind;
         this.fieldManager = fieldManager;
         standardTypes.add(SharedReadiness.conditionType(fieldManager));
@@ -86,6 +79,10 @@ public final class StatusWriter<P extends HasMetadata> {
         this.statusClass = StatusClass.of(kind.type());
         this.readableConditions = new ReadableConditions(api, statusClass);
         this.storesConditions = CustomResource.class.isAssignableFrom(kind.type()) && policy.writesStandardConditions();
+    }
+
+    public StatusReader reader() {
+        return reader;
     }
 
     public StatusClass statusClass() {
@@ -97,66 +94,6 @@ public final class StatusWriter<P extends HasMetadata> {
         return reported instanceof Condition condition
                 ? condition
                 : api.value(api.valueTree(reported), Condition.class);
-    }
-
-    /** Returns the resource's stored conditions. */
-    public List<Condition> storedConditions(HasMetadata resource) {
-        return resource.getMetadata() instanceof ObservedMeta meta
-                        && !meta.conditions().isEmpty()
-                        && Unreadable.findMarker(resource).isEmpty()
-                ? meta.conditions()
-                : storedConditions(currentStatus(resource));
-    }
-
-    /** Returns whether the resource's status is that of its current generation. */
-    public boolean isCurrentGenerationObserved(HasMetadata resource) {
-        long observed = resource.getMetadata() instanceof ObservedMeta meta && meta.observedGeneration() != null
-                ? meta.observedGeneration()
-                : currentStatus(resource)
-                        .path(UndeclaredFields.OBSERVED_GENERATION_FIELD)
-                        .asLong();
-        return Objects.equals(resource.getMetadata().getGeneration(), observed);
-    }
-
-    /** Returns whether the resource is ready at its current generation. Without standard conditions, any current status counts. */
-    public boolean isReady(HasMetadata resource) {
-        return policy.writesStandardConditions()
-                ? isReady(resource, 0)
-                : StatusContract.isCurrent(currentStatus(resource), generationOf(resource));
-    }
-
-    /** Returns the latest transition of a current status that has no {@code Ready} condition to tell when a problem began. */
-    public Optional<Instant> lastTransitionWithoutReady(HasMetadata resource) {
-        List<Condition> stored = storedConditions(resource);
-        return stored.stream().anyMatch(each -> ResourceConditions.READY_TYPE.equals(each.getType()))
-                        || !StatusContract.isCurrent(currentStatus(resource), generationOf(resource))
-                ? Optional.empty()
-                : stored.stream()
-                        .flatMap(each -> ReportedReadiness.parseTime(each.getLastTransitionTime()).stream())
-                        .max(Comparator.naturalOrder());
-    }
-
-    /** Returns when the resource stopped being ready, if its status says so for the current generation. */
-    public Optional<Instant> notReadySince(HasMetadata resource) {
-        return storedConditions(resource).stream()
-                .filter(each -> ResourceConditions.READY_TYPE.equals(each.getType())
-                        && "False".equals(each.getStatus())
-                        && Objects.equals(each.getObservedGeneration(), generationOf(resource)))
-                .findFirst()
-                .flatMap(each -> ReportedReadiness.parseTime(each.getLastTransitionTime()));
-    }
-
-    /** Like {@link #isReady(HasMetadata)}, but allows for the generation that a deletion adds. */
-    public boolean wasReadyWhenDeleted(HasMetadata resource) {
-        return resource.isMarkedForDeletion() && isReady(resource, 1);
-    }
-
-    private boolean isReady(HasMetadata resource, int generationsAgo) {
-        Long generation = generationOf(resource) - generationsAgo;
-        return storedConditions(resource).stream()
-                .anyMatch(each -> ResourceConditions.READY_TYPE.equals(each.getType())
-                        && "True".equals(each.getStatus())
-                        && generation.equals(each.getObservedGeneration()));
     }
 
     /** Returns whether the resource's status persisted {@code Ready} in the last write. */
@@ -187,7 +124,7 @@ public final class StatusWriter<P extends HasMetadata> {
     }
 
     private ObjectNode reportedPartOf(P resource) {
-        ObjectNode status = currentStatus(resource);
+        ObjectNode status = reader.currentStatus(resource);
         if (policy.writesStandardConditions()) {
             status.remove(UndeclaredFields.OBSERVED_GENERATION_FIELD);
             if (status.get(UndeclaredFields.CONDITIONS_FIELD) instanceof ArrayNode conditions) {
@@ -200,7 +137,7 @@ public final class StatusWriter<P extends HasMetadata> {
 
     /** Adds a condition to the status of a ready resource, unless that has one of its type, and keeps everything else. */
     public Optional<P> addCondition(P resource, Condition added, Instant now) {
-        List<Condition> stored = storedConditions(resource);
+        List<Condition> stored = reader.storedConditions(resource);
         if (stored.stream().anyMatch(each -> added.getType().equals(each.getType()))) {
             return Optional.empty();
         }
@@ -231,7 +168,7 @@ public final class StatusWriter<P extends HasMetadata> {
         Object values = content.status();
         while (true) {
             try {
-                List<Condition> stored = storedConditions(resource);
+                List<Condition> stored = reader.storedConditions(resource);
                 List<Condition> kept = withPreservedConditions(resource, stored, conditions);
                 boolean exhaustive =
                         content.exhaustive() && all.size() == content.problems().size();
@@ -321,7 +258,7 @@ public final class StatusWriter<P extends HasMetadata> {
      */
     public Optional<P> withdraw(P resource, boolean standardFields) {
         StatusManagers managers = StatusManagers.of(resource);
-        List<Condition> stored = storedConditions(resource);
+        List<Condition> stored = reader.storedConditions(resource);
         Set<String> types = new HashSet<>(Set.of(SharedReadiness.conditionType(fieldManager)));
         if (!standardFields || policy.sharesReadiness(managers)) {
             return removeConditions(resource, types);
@@ -345,26 +282,15 @@ public final class StatusWriter<P extends HasMetadata> {
                 : Optional.of(ConditionPatch.merge(api, kind, resource, patch, fieldManager));
     }
 
-    /**
-     * Keeps a {@code Ready} condition that names this generation or a later one from ever counting as current, and returns
-     * the response if there was one.
-     */
-    public Optional<P> invalidateReadyFrom(P resource, long generation) {
-        List<Condition> stored = storedConditions(resource);
-        List<Condition> remaining = stored.stream()
-                .map(each -> ResourceConditions.READY_TYPE.equals(each.getType())
-                                && each.getObservedGeneration() instanceof Long observed
-                                && observed >= generation
-                        ? each.edit().withObservedGeneration(0L).build()
-                        : each)
-                .toList();
-        return remaining.equals(stored)
+    /** Replaces the conditions of exactly this version of the resource, and returns the response if they differ. */
+    public Optional<P> replaceConditions(P resource, List<Condition> conditions) {
+        return conditions.equals(reader.storedConditions(resource))
                 ? Optional.empty()
-                : Optional.of(ConditionPatch.replace(api, kind, resource, remaining, fieldManager));
+                : Optional.of(ConditionPatch.replace(api, kind, resource, conditions, fieldManager));
     }
 
     private Optional<P> removeConditions(P resource, Set<String> types) {
-        List<Condition> remaining = new ArrayList<>(storedConditions(resource));
+        List<Condition> remaining = new ArrayList<>(reader.storedConditions(resource));
         return remaining.removeIf(each -> types.contains(String.valueOf(each.getType())))
                 ? Optional.of(ConditionPatch.replace(api, kind, resource, remaining, fieldManager))
                 : Optional.empty();
@@ -376,7 +302,7 @@ public final class StatusWriter<P extends HasMetadata> {
         if (!policy.sharesReadiness(managers)) {
             return applyIfChanged(resource, stored, content, now);
         }
-        long generation = generationOf(resource);
+        long generation = StatusReader.generationOf(resource);
         Condition verdict = SharedReadiness.verdict(fieldManager, content.problems(), generation);
         List<Condition> others = SharedReadiness.verdictsOfOthers(fieldManager, stored, managers);
         StatusContent shared = content.with(
@@ -393,7 +319,7 @@ public final class StatusWriter<P extends HasMetadata> {
             return resource;
         }
         Set<String> obsolete = new HashSet<>(MANAGED_CONDITION_TYPES);
-        obsolete.addAll(findOwnTypes(resource, storedConditions(resource)));
+        obsolete.addAll(findOwnTypes(resource, reader.storedConditions(resource)));
         desired.path(UndeclaredFields.CONDITIONS_FIELD)
                 .forEach(each -> obsolete.remove(each.path("type").asText()));
         return removeConditions(resource, obsolete).orElse(resource);
@@ -403,9 +329,8 @@ public final class StatusWriter<P extends HasMetadata> {
     private List<String> findOwnTypes(P resource, List<Condition> stored) {
         StatusManagers managers = StatusManagers.of(resource);
         return stored.stream()
-                .filter(each -> managers.applies(fieldManager, each.getType())
-                        || (UPDATE_PENDING_TYPE.equals(each.getType())
-                                && UPDATE_PENDING_REASONS.contains(String.valueOf(each.getReason()))))
+                .filter(each ->
+                        managers.applies(fieldManager, each.getType()) || UpdatePending.isWrittenByRuntime(each))
                 .map(Condition::getType)
                 .filter(type -> managers.appliersOf(type).allMatch(fieldManager::equals))
                 .toList();
@@ -414,7 +339,7 @@ public final class StatusWriter<P extends HasMetadata> {
     /** Adds the conditions and {@code observedGeneration}, and returns the types of the conditions that the operator manages. */
     private Set<String> complete(
             ObjectNode desired, P resource, List<Condition> stored, StatusContent content, Instant now) {
-        long generation = generationOf(resource);
+        long generation = StatusReader.generationOf(resource);
         Set<String> managedTypes = new HashSet<>();
         if (policy.writesStandardConditions()) {
             List<Condition> conditions = ResourceConditions.compute(content, stored, generation, now);
@@ -423,8 +348,8 @@ public final class StatusWriter<P extends HasMetadata> {
             managedTypes.addAll(MANAGED_CONDITION_TYPES);
             // It can end while nothing else in the status changes.
             if (!StatusManagers.of(resource).hasOtherThan(fieldManager)
-                    || findOwnTypes(resource, stored).contains(UPDATE_PENDING_TYPE)) {
-                managedTypes.add(UPDATE_PENDING_TYPE);
+                    || findOwnTypes(resource, stored).contains(UpdatePending.TYPE)) {
+                managedTypes.add(UpdatePending.TYPE);
             }
         } else {
             StatusManagers managers = StatusManagers.of(resource);
@@ -448,7 +373,7 @@ public final class StatusWriter<P extends HasMetadata> {
     }
 
     private StatusWrite<P> applyIfChanged(P resource, List<Condition> stored, StatusContent content, Instant now) {
-        ObjectNode existing = currentStatus(resource);
+        ObjectNode existing = reader.currentStatus(resource);
         ObjectNode desired =
                 content.status() == null ? existing.deepCopy() : (ObjectNode) api.valueTree(content.status());
         Set<String> managedTypes = complete(desired, resource, stored, content, now);
@@ -473,7 +398,7 @@ public final class StatusWriter<P extends HasMetadata> {
             beforeWrite.accept(resource);
             try {
                 P response = api.applyStatus(kind, buildApplyBody(current, desired, content), fieldManager);
-                boolean hasConditions = !storedConditions(response).isEmpty();
+                boolean hasConditions = !reader.storedConditions(response).isEmpty();
                 storesConditions = writesReady && hasConditions;
                 if (!hasConditions
                         && !desired.path(UndeclaredFields.CONDITIONS_FIELD).isEmpty()) {
@@ -505,36 +430,6 @@ public final class StatusWriter<P extends HasMetadata> {
         }
         body.set("status", status);
         return body;
-    }
-
-    private static long generationOf(HasMetadata resource) {
-        return Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
-    }
-
-    private ObjectNode currentStatus(HasMetadata resource) {
-        if (Unreadable.findMarker(resource).map(Unreadable::status).orElse(null) instanceof ObjectNode stored) {
-            return stored.deepCopy();
-        }
-        Object status = resource instanceof CustomResource<?, ?> custom ? custom.getStatus() : null;
-        ObjectNode existing =
-                status == null ? JsonNodeFactory.instance.objectNode() : (ObjectNode) api.valueTree(status);
-        if (resource.getMetadata() instanceof ObservedMeta observed) {
-            if (!observed.conditions().isEmpty()) {
-                existing.set("conditions", api.valueTree(observed.conditions()));
-            }
-            if (observed.observedGeneration() != null) {
-                existing.put("observedGeneration", observed.observedGeneration());
-            }
-        }
-        return existing;
-    }
-
-    private List<Condition> storedConditions(ObjectNode status) {
-        List<Condition> conditions = new ArrayList<>();
-        for (JsonNode each : status.path("conditions")) {
-            conditions.add(api.value(each, Condition.class));
-        }
-        return conditions;
     }
 
     /** Normalizes a status for comparison, ignoring other managers' conditions and the order of the operator's own. */

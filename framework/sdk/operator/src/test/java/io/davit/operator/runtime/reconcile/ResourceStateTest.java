@@ -41,7 +41,7 @@ class ResourceStateTest {
         states.record(KEY, each -> each.recordEnqueue("second", true));
         states.record(KEY, each -> each.recordEnqueue("third", false));
 
-        states.reset(KEY);
+        states.forget(KEY);
 
         ResourceState state = states.getOrCreate(KEY);
         assertThat(state.wasWatched()).isFalse();
@@ -49,7 +49,7 @@ class ResourceStateTest {
         assertThat(state.consumeTrigger()).isTrue();
         assertThat(state.consumeTrigger()).isFalse();
 
-        states.reset(KEY);
+        states.forget(KEY);
         assertThat(states.entries()).isEmpty();
     }
 

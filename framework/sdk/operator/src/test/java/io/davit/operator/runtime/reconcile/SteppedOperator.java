@@ -17,6 +17,7 @@ import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.related.RelatedObjects;
 import io.davit.operator.runtime.reconcile.rollout.Pacing;
 import io.davit.operator.runtime.reconcile.rollout.RolloutCoordinator;
+import io.davit.operator.runtime.reconcile.rollout.Rollouts;
 import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
@@ -117,11 +118,11 @@ public final class SteppedOperator implements AfterEachCallback {
     }
 
     public RolloutCoordinator coordinator() {
-        return reconciler().reconciliation().rollouts().coordinator();
+        return ((Rollouts) reconciler().reconciliation().updatePolicy()).coordinator();
     }
 
     public DisruptionSlots slots() {
-        return reconciler().reconciliation().procedures().slots();
+        return reconciler().reconciliation().membersFactory().procedures().slots();
     }
 
     public Finalization finalization() {
@@ -174,7 +175,7 @@ public final class SteppedOperator implements AfterEachCallback {
     /** Runs the reconciliation of a resource that has been deleted or has left the selector. */
     public void finish(String name) {
         assertThat(attempt(name)).isInstanceOf(ReconcileResult.Gone.class);
-        reconciler().forget(namespace.key(name));
+        reconciler().components().forget(namespace.key(name));
     }
 
     /** Runs a reconciliation that must be postponed, and returns until when. */

@@ -4,6 +4,7 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.metrics.MethodTimer;
+import io.davit.operator.runtime.reconcile.component.Component;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.schedule.Platform;
@@ -19,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The running {@link Call}s of an operator. A call that ignores its interrupt may outlive the state of its resource. */
-public final class BackgroundWork {
+public final class BackgroundWork implements Component {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final InstantSource clock;
@@ -48,7 +49,7 @@ public final class BackgroundWork {
         enqueueListener.accept(resource, reason);
     }
 
-    /** @throws NotLeadingException after {@link #stopAll}, even for a reconciliation that was already in progress */
+    /** @throws NotLeadingException after {@link #close}, even for a reconciliation that was already in progress */
     public synchronized Call startCall(Arguments arguments, Call.Body body) {
         if (closed) {
             throw new NotLeadingException();
@@ -96,6 +97,7 @@ public final class BackgroundWork {
         return activeCallsFor(resource).anyMatch(call -> call.step().equals(step));
     }
 
+    @Override
     public boolean isIdle() {
         return callsByResource.values().stream().flatMap(List::stream).allMatch(Call::isIdle);
     }
@@ -144,11 +146,12 @@ public final class BackgroundWork {
     }
 
     /** Interrupts all calls and rejects new ones. */
-    public void stopAll() {
+    @Override
+    public void close() {
         interruptAndAwait(rejectNewCalls(), STOP_TIMEOUT);
     }
 
-    /** Like {@link #stopAll}, but does not wait. */
+    /** Like {@link #close}, but does not wait. */
     public void interruptAll() {
         rejectNewCalls().forEach(Call::interrupt);
     }

@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile.call;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.reconcile.component.Component;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A semaphore inside the call would use up its timeout, and would record the intent for a call that has not begun.
  */
-public final class CallLimiter {
+public final class CallLimiter implements Component {
     private static final int RESERVED_SHARE = 5;
 
     /** Why a call is due, in the order in which waiting calls start. */
@@ -80,6 +81,11 @@ public final class CallLimiter {
             requests.getOrDefault(resource, List.of()).forEach(request -> request.renewed = false);
             return obsolete;
         });
+    }
+
+    @Override
+    public void forget(Key resource) {
+        withdraw(resource);
     }
 
     /** Withdraws the requests of a resource that is not going to be reconciled. */

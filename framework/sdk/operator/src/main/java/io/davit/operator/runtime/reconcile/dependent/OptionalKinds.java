@@ -6,6 +6,7 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.Location;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.InformerFactory;
+import io.davit.operator.runtime.reconcile.component.Component;
 import io.fabric8.kubernetes.api.model.APIResourceList;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * their informers when they appear. It polls discovery, which unlike a watch on CRDs needs no permission, and only while
  * a kind is missing or its watch fails.
  */
-public final class OptionalKinds implements AutoCloseable {
+public final class OptionalKinds implements Component {
 
     private static final Logger LOG = LoggerFactory.getLogger(OptionalKinds.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);

@@ -5,6 +5,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.reconcile.component.Component;
 import io.davit.operator.runtime.reconcile.dependent.ObjectUsage;
 import io.davit.operator.runtime.reconcile.diagnosis.PodInspector.Finding;
 import io.davit.operator.runtime.reconcile.disruption.Membership;
@@ -15,7 +16,7 @@ import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.davit.operator.runtime.status.Readiness;
-import io.davit.operator.runtime.status.StatusWriter;
+import io.davit.operator.runtime.status.StatusReader;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
@@ -27,7 +28,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Completes the problems of a resource that is not ready, for someone who must repair it. */
-public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusWriter<HasMetadata> statusWriter) {
+public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusReader statusReader) implements Component {
 
     /**
      * @param podCauses the cause for each method that has a faulty pod
@@ -47,7 +48,7 @@ public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusWriter<Has
             return Explained.asItIs(report);
         }
         Supplier<Instant> notReadySince =
-                () -> statusWriter.notReadySince(stored).orElse(scope.now());
+                () -> statusReader.notReadySince(stored).orElse(scope.now());
         PodCauses.Result found =
                 podCauses.find(scope, () -> findStartOfProblems(stored).orElse(scope.now()));
         List<Problem> problems = new ArrayList<>(report.problems());
@@ -79,16 +80,17 @@ public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusWriter<Has
                 found.causes().stream().noneMatch(cause -> cause.finding() instanceof Finding.Unknown));
     }
 
+    @Override
     public void forget(Key resource) {
         podCauses.forget(resource);
     }
 
     /** A status that reports the problems may have a pod's cause, which a restart of the operator must not remove. */
     private Optional<Instant> findStartOfProblems(HasMetadata stored) {
-        return statusWriter
+        return statusReader
                 .notReadySince(stored)
                 .or(() -> plan.steps().stream().anyMatch(Step::takesProblems)
-                        ? statusWriter.lastTransitionWithoutReady(stored)
+                        ? statusReader.lastTransitionWithoutReady(stored)
                         : Optional.empty());
     }
 

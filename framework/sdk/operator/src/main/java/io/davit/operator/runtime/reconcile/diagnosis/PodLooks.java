@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile.diagnosis;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.reconcile.component.Component;
 import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.workqueue.WorkerPool;
 import java.time.Duration;
@@ -11,7 +12,7 @@ import java.util.function.BooleanSupplier;
  * Runs an operator's looks at pods outside of its reconciliations. However many resources are not ready, the looks occupy
  * no worker and have at most two requests in flight. Namespaces take turns.
  */
-public final class PodLooks {
+public final class PodLooks implements Component {
 
     /** With two, one request that hangs does not stop the others. */
     private static final int MAX_CONCURRENT_LOOKS = 2;
@@ -40,11 +41,13 @@ public final class PodLooks {
         });
     }
 
+    @Override
     public boolean isIdle() {
         return pool.isIdle();
     }
 
     /** Discards the queued looks. A running one only reads, so nothing waits for it. */
+    @Override
     public void close() {
         pool.stop(Duration.ZERO);
     }

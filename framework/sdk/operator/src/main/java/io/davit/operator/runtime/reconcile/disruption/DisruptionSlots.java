@@ -23,18 +23,14 @@ public final class DisruptionSlots {
     private static final String INDEX = "disrupted";
 
     private final int limit;
-    private final boolean pacesRollouts;
     private final InformerCache<HasMetadata> resources;
     private final RosterAnnotation rosters;
 
     /** The resources whose guard is deciding. */
     private final Set<Key> reserved = new HashSet<>();
 
-    /** @param pacesRollouts whether only rollouts wait for a slot, because every other disruption has been asked for */
-    public DisruptionSlots(
-            int limit, boolean pacesRollouts, InformerCache<HasMetadata> resources, RosterAnnotation rosters) {
+    public DisruptionSlots(int limit, InformerCache<HasMetadata> resources, RosterAnnotation rosters) {
         this.limit = limit;
-        this.pacesRollouts = pacesRollouts;
         this.resources = resources;
         this.rosters = rosters;
     }
@@ -46,9 +42,6 @@ public final class DisruptionSlots {
 
     /** Reserves a slot for the disruption of a member. */
     synchronized boolean tryReserve(Key resource, Instant now) {
-        if (pacesRollouts) {
-            return true;
-        }
         Set<Key> holders = findHolders(now);
         if (!holders.contains(resource) && holders.size() >= limit) {
             return false;

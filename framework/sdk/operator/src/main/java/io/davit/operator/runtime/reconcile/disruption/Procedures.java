@@ -36,11 +36,11 @@ public record Procedures(
         BackgroundWork calls) {
 
     /** Stores the roster, and reports the requests that have no effect. */
-    public void store(CurrentResource resource, Roster roster) {
+    void store(CurrentResource resource, Roster roster) {
         Requests before = rosters.requestsOf(resource.get());
         Map<Roster.Request, String> foreign = before.pending();
         foreign.keySet().removeAll(rosters.read(resource.get()).requests().keySet());
-        resource.wrote(rosters.write(resource.get(), roster));
+        rosters.write(resource, roster);
         foreign.keySet()
                 .forEach(request -> reportIgnored(
                         resource.get(),
@@ -64,16 +64,16 @@ public record Procedures(
     }
 
     /** Completes a {@link ProcedureEffects#storeDeferral} that has failed. Nothing else may precede this. */
-    public void storePendingDeferral(CurrentResource resource, MemberMemory memory) {
+    void storePendingDeferral(CurrentResource resource, MemberMemory memory) {
         memory.pendingDeferral()
                 .filter(deferral -> deferral.stored().equals(rosters.text(resource.get())))
                 .map(deferral -> deferral.roster()
                         .withRequests(rosters.requestsOf(resource.get()).pending()))
-                .ifPresent(roster -> resource.wrote(rosters.write(resource.get(), roster)));
+                .ifPresent(roster -> rosters.write(resource, roster));
         memory.setPendingDeferral(null);
     }
 
-    public Deadlocks findDeadlocks(Membership membership, HasMetadata resource, StepScope scope) {
+    Deadlocks findDeadlocks(Membership membership, HasMetadata resource, StepScope scope) {
         Roster roster = rosters.read(resource);
         Waits waits = new Waits(plan, scope);
         return Deadlocks.find(
@@ -102,7 +102,7 @@ public record Procedures(
     }
 
     /** Takes the next step for a resource's members, if there is one. */
-    public Report run(
+    Report run(
             Membership membership,
             CurrentResource resource,
             StepScope scope,
@@ -135,7 +135,7 @@ public record Procedures(
     }
 
     /** Keeps a resource from becoming ready through the status of a StatefulSet that its pods contradict. */
-    public Report confirmReadiness(Membership membership, HasMetadata resource, StepScope scope) {
+    Report confirmReadiness(Membership membership, HasMetadata resource, StepScope scope) {
         return membership.readAll(scope, rosters.read(resource)).values().stream()
                         .anyMatch(MemberGroup::hasOutdatedStatus)
                 ? Report.of(

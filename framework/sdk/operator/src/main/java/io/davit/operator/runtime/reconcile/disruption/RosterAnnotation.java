@@ -13,10 +13,9 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.UncachedMetadataReader;
-import io.davit.operator.runtime.apply.ConditionalPatch;
-import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.Commands;
+import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.DateTimeException;
@@ -33,7 +32,7 @@ import java.util.stream.Stream;
  * that a copied or restored resource neither continues the removals of the original, nor acts on the requests that
  * were made for it.
  */
-public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<HasMetadata> resources) {
+public record RosterAnnotation(OperatorPlan plan, ApiClient api) {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     /** Returns the name under which the members of a method are stored. */
@@ -122,18 +121,18 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
     }
 
     /** Stores the roster, and records the requests that it does not have as dealt with, in one write. */
-    HasMetadata write(HasMetadata resource, Roster roster) {
+    void write(CurrentResource current, Roster roster) {
+        HasMetadata resource = current.get();
         Requests before = requestsOf(resource);
         Requests after = before.retain(roster.requests().keySet(), request -> sourceOf(request, resource));
         ObjectNode state = toJson(resource, roster);
         after.writeTo(state);
-        ObjectNode patch = MAPPER.createObjectNode();
-        ObjectNode annotations =
-                patch.putObject("metadata").putObject("annotations").put(key(), state.toString());
+        ObjectNode metadata = MAPPER.createObjectNode();
+        ObjectNode annotations = metadata.putObject("annotations").put(key(), state.toString());
         before.values().keySet().stream()
                 .filter(request -> !after.values().containsKey(request))
                 .forEach(request -> annotations.putNull(request.annotation));
-        return ConditionalPatch.merge(api, plan.name(), resource, patch, resources);
+        current.patchMetadataThroughCache(resource, metadata);
     }
 
     /** Cached objects have no managed fields. The write's precondition rejects a newer version. */

@@ -15,7 +15,7 @@ import io.davit.operator.runtime.reconcile.call.CallLimiter.Slot;
 import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
-import io.davit.operator.runtime.status.StatusWriter;
+import io.davit.operator.runtime.status.StatusReader;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ public record ExternalCalls(
         MethodInvoker invoker,
         BackgroundWork backgroundWork,
         CallLimiter limiter,
-        StatusWriter<?> statusWriter,
+        StatusReader statusReader,
         ApiClient api) {
 
     ExternalPhase.Inputs inputsOf(Arguments arguments, ExternalResult result) {

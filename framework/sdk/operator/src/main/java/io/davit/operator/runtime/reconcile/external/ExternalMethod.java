@@ -57,7 +57,7 @@ public final class ExternalMethod {
     }
 
     private StepOutcome start(Arguments arguments, ExternalPhase.Inputs inputs, Instant now) {
-        boolean wasReady = calls.statusWriter().isReady(arguments.resource());
+        boolean wasReady = calls.statusReader().isReady(arguments.resource());
         Optional<Slot> slot = calls.tryAcquire(arguments, transitions.priority(phase, inputs, wasReady));
         // If the call has had to wait, the service is slow.
         boolean slow = postponed || transitions.expectsSlowCall(phase);
@@ -100,7 +100,7 @@ public final class ExternalMethod {
      * @param confirmed whether the stored result and status can say anything about this call
      */
     StepOutcome duringFirstCall(Arguments arguments, Problem cause, Report report, boolean confirmed) {
-        boolean wasReady = confirmed && calls.statusWriter().isReady(arguments.resource());
+        boolean wasReady = confirmed && calls.statusReader().isReady(arguments.resource());
         Optional<Object> stored = confirmed ? result.findResultFor(calls.api(), arguments) : Optional.empty();
         return stored.map(value -> new StepOutcome(
                         new StepResult.Value(value, arguments.permit()), wasReady ? report.withoutProblems() : report))

@@ -14,7 +14,7 @@ import io.davit.operator.runtime.state.CleanupLog;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.davit.operator.runtime.state.StateCondition;
 import io.davit.operator.runtime.state.StateStore;
-import io.davit.operator.runtime.status.StatusWriter;
+import io.davit.operator.runtime.status.StatusReader;
 import io.davit.operator.runtime.workqueue.Backoff;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
@@ -44,12 +44,12 @@ public final class ExternalStates {
             ExternalCalls calls,
             Events events,
             InformerCache<HasMetadata> resources,
-            StatusWriter<?> statusWriter,
+            StatusReader statusReader,
             Backoff<?> backoff) {
         this.resources = resources;
-        this.unknownTasks = new UnknownTasks(new TaskNames(plan), statusWriter);
+        this.unknownTasks = new UnknownTasks(new TaskNames(plan), statusReader);
         this.rules = new StateRules(plan);
-        this.proof = new StateProof(new StateCondition(annotation), rules, statusWriter);
+        this.proof = new StateProof(new StateCondition(annotation), rules, statusReader);
         this.plan = plan;
         this.externalPlan = new ExternalPlan(plan);
         this.cleanedKeys = new CleanedKeys(externalPlan.logsCleanups() ? new CleanupLog(api, annotation) : null);

@@ -16,7 +16,7 @@ import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.UnreadableObjects;
 import io.davit.operator.runtime.reconcile.task.TaskMethod;
 import io.davit.operator.runtime.status.Problem.Severity;
-import io.davit.operator.runtime.status.StatusWriter;
+import io.davit.operator.runtime.status.StatusReader;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.Map;
@@ -28,7 +28,7 @@ public record ExternalCleanup(
         CleanupArguments inputs,
         ArgumentResolver resolver,
         SpecChecks checks,
-        StatusWriter<?> statusWriter,
+        StatusReader statusReader,
         Events events) {
 
     /** Reports a problem unless the cleanup is complete. */
@@ -100,7 +100,7 @@ public record ExternalCleanup(
         if (!(verdict instanceof SpecChecks.Accepted defaulted)) {
             return verdict;
         }
-        Report rejections = inherited && statusWriter.wasReadyWhenDeleted(resource)
+        Report rejections = inherited && statusReader.wasReadyWhenDeleted(resource)
                 ? Report.EMPTY
                 : checks.runChecks(defaulted.resource());
         if (!rejections.hasProblems()) {

@@ -86,20 +86,17 @@ public record Finalization(
     }
 
     private static Report remove(Finalizer finalizer, CurrentResource resource) {
-        resource.wrote(finalizer.removeFrom(resource.get()));
+        finalizer.removeFrom(resource);
         return Report.EMPTY;
     }
 
     /** The state remains, in case the resource matches the selector again. */
     private Report release(CurrentResource resource, ExternalState state) {
         state.store().flush();
-        HasMetadata current = resource.get();
-        resource.wrote(finalizer
-                .teardownFinalizer()
-                .removeUnlessLegacyFinalizer(
-                        hasOwnFinalizer(current, Cause.RELEASED)
-                                ? finalizer.removeUnlessLegacyFinalizer(current)
-                                : current));
+        if (hasOwnFinalizer(resource.get(), Cause.RELEASED)) {
+            finalizer.removeUnlessLegacyFinalizer(resource);
+        }
+        finalizer.teardownFinalizer().removeUnlessLegacyFinalizer(resource);
         return Report.EMPTY;
     }
 

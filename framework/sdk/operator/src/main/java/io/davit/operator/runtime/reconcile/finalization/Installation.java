@@ -6,7 +6,6 @@ import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
@@ -27,15 +26,11 @@ public final class Installation {
 
     private static final String NOT_MANAGED = "NotManaged";
 
-    private final ApiClient api;
-    private final String operatorName;
     private final InstallationMark mark;
     private final boolean marksResources;
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    public Installation(OperatorPlan plan, ApiClient api) {
-        this.api = api;
-        this.operatorName = plan.name();
+    public Installation(OperatorPlan plan) {
         this.mark = new InstallationMark(plan.name(), plan.selector());
         this.marksResources = new ExternalPlan(plan).marksResources();
     }
@@ -89,17 +84,11 @@ public final class Installation {
         if (value.equals(markOf(current))) {
             return;
         }
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("metadata")
-                .put("resourceVersion", current.getMetadata().getResourceVersion())
-                .putObject("annotations")
-                .put(mark.annotationKey(), value.isEmpty() ? null : value);
+        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+        metadata.putObject("annotations").put(mark.annotationKey(), value.isEmpty() ? null : value);
         try {
-            resource.wrote(api.merge(Kind.of(current), current.getMetadata(), patch, operatorName));
+            resource.patchMetadata(current, metadata);
         } catch (KubernetesClientException e) {
-            if (e.getCode() == 404 || e.getCode() == 409) {
-                throw new StaleObjectException(Kind.describe(current));
-            }
             // The RBAC rules of an earlier release, or an admission policy, must not stop the reconciliation.
             if (e.getCode() != 403 && !ApiClient.isInvalid(e)) {
                 throw e;

@@ -3,8 +3,7 @@ package io.davit.operator.runtime.reconcile.finalization;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.cache.Key;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.apply.ConditionalPatch;
+import io.davit.operator.runtime.reconcile.component.Component;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.state.InstallationMark;
@@ -21,16 +20,14 @@ import java.util.stream.Stream;
  * Remembers the operator's annotations and finalizers of the resources that await their deletion outside the selector, and
  * writes them again after {@code kubectl replace}. Nothing else about such a resource stays in memory.
  */
-public final class SuspendedResources {
+public final class SuspendedResources implements Component {
     private record Saved(String uid, Map<String, String> annotations, List<String> finalizers) {}
 
-    private final ApiClient api;
     private final String operatorName;
     private final Finalizer finalizer;
     private final Map<Key, Saved> savedByResource = new ConcurrentHashMap<>();
 
-    public SuspendedResources(ApiClient api, String operatorName, Finalizer finalizer) {
-        this.api = api;
+    public SuspendedResources(String operatorName, Finalizer finalizer) {
         this.operatorName = operatorName;
         this.finalizer = finalizer;
     }
@@ -56,8 +53,7 @@ public final class SuspendedResources {
                 && !current.isMarkedForDeletion()
                 && Annotations.get(current, operatorName + InstallationMark.ANNOTATION_SUFFIX)
                         .isEmpty()) {
-            ObjectNode patch = JsonNodeFactory.instance.objectNode();
-            ObjectNode metadata = patch.putObject("metadata");
+            ObjectNode metadata = JsonNodeFactory.instance.objectNode();
             saved.annotations().forEach((name, value) -> {
                 if (Annotations.get(current, name).isEmpty()) {
                     metadata.withObjectProperty("annotations").put(name, value);
@@ -66,10 +62,11 @@ public final class SuspendedResources {
             Stream.concat(current.getFinalizers().stream(), saved.finalizers().stream())
                     .distinct()
                     .forEach(metadata.putArray("finalizers")::add);
-            resource.wrote(ConditionalPatch.merge(api, operatorName, current, patch));
+            resource.patchMetadata(current, metadata);
         }
     }
 
+    @Override
     public void forget(Key resource) {
         savedByResource.remove(resource);
     }

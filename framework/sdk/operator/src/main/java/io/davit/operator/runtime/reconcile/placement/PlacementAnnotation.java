@@ -4,18 +4,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Stalled;
 import io.davit.operator.cache.Key;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.apply.TargetOwnershipMetadata;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,13 +39,11 @@ public final class PlacementAnnotation {
     private final Map<Key, Recorded> recordedByResource = new ConcurrentHashMap<>();
     private final String operatorName;
     private final String key;
-    private final ApiClient api;
     private final ConcurrentLruCache<String, Content> parsed = new ConcurrentLruCache<>(CACHED_VALUES, this::parse);
 
-    public PlacementAnnotation(String operatorName, ApiClient api) {
+    public PlacementAnnotation(String operatorName) {
         this.operatorName = operatorName;
         this.key = operatorName + TargetOwnershipMetadata.PLACEMENTS_SUFFIX;
-        this.api = api;
     }
 
     /** @throws Stalled if the value is invalid, because the objects could be anywhere */
@@ -134,16 +127,7 @@ public final class PlacementAnnotation {
 
     /** Adds the annotations to exactly this version of the resource. */
     public void write(CurrentResource resource, Map<String, String> annotations) {
-        HasMetadata current = resource.get();
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("metadata")
-                .put("resourceVersion", current.getMetadata().getResourceVersion())
-                .set("annotations", api.valueTree(annotations));
-        try {
-            resource.wrote(api.merge(Kind.of(current), current.getMetadata(), patch, operatorName));
-            remember(resource.get());
-        } catch (KubernetesClientException e) {
-            throw e.getCode() == 404 || e.getCode() == 409 ? new StaleObjectException(Kind.describe(current)) : e;
-        }
+        resource.patchMetadata(resource.get(), MAPPER.valueToTree(Map.of("annotations", annotations)));
+        remember(resource.get());
     }
 }

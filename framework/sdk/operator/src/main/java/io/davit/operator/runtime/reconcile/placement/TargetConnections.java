@@ -4,6 +4,7 @@ import io.davit.operator.Stalled;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.metrics.Telemetry;
+import io.davit.operator.runtime.reconcile.component.Component;
 import io.davit.operator.runtime.schedule.Platform;
 import java.time.Duration;
 import java.util.Collection;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * The connections of one operator to its targets, which can be added, changed and removed while it runs. Neither its start
  * nor its health depends on them.
  */
-public final class TargetConnections implements AutoCloseable {
+public final class TargetConnections implements Component {
 
     private static final Logger LOG = LoggerFactory.getLogger(TargetConnections.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
@@ -169,12 +170,14 @@ public final class TargetConnections implements AutoCloseable {
         }
     }
 
+    @Override
     public void forget(Key resource) {
         waitingResources.remove(resource);
         all().forEach(connection -> connection.forget(resource));
     }
 
     /** Returns whether each target has failed, or its watches have reported all of the operator's writes. */
+    @Override
     public boolean isIdle() {
         return all().stream().allMatch(TargetConnection::isIdle);
     }

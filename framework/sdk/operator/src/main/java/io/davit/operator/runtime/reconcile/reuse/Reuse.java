@@ -15,6 +15,7 @@ import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -49,21 +51,23 @@ public final class Reuse {
     private final Map<String, RememberedObjects> reusable = new HashMap<>();
     private final Map<String, LastResults.Result> results = new HashMap<>();
     private @Nullable LastResults last;
+    private boolean causedByObjects;
     private boolean adopted;
     private boolean skippedCall;
     private boolean sameObjects;
     private boolean nothingToPrune;
 
-    /** @param paced whether a rollout must see each result, as a guarded procedure must */
-    public Reuse(Placements placements, boolean paced) {
+    /** @param needsEveryResult whether the update policy must see each result, as a guarded procedure must */
+    public Reuse(Placements placements, boolean needsEveryResult) {
         this.plan = placements.plan();
         this.placements = placements;
-        this.enabled = !paced && !plan.has(Role.GUARD);
+        this.enabled = !needsEveryResult && !plan.has(Role.GUARD);
         this.versions = new ArgumentVersions(plan);
     }
 
     /** Uses the last results, unless the resource or one of the changed dependents needs all work to be done. */
     public void offer(@Nullable LastResults offered, HasMetadata resource, Set<ChangedDependent> changed, Instant now) {
+        causedByObjects = true;
         if (offered == null
                 || !offered.resourceVersion.equals(resource.getMetadata().getResourceVersion())
                 || (offered.expiry != null && !now.isBefore(offered.expiry))) {
@@ -170,12 +174,19 @@ public final class Reuse {
     /**
      * Returns what the next reconciliation may reuse, if that is worth its memory.
      *
-     * @param resource as this reconciliation has left it, with no change but that of its status
-     * @param statusChanged finds whether that change is more than one of the standard conditions
-     * @param active whether more events are likely
+     * @param read the resource as this reconciliation has read it
+     * @param updated the response to the status write, if there was one. Nothing else may have changed.
      */
     public @Nullable LastResults finish(
-            HasMetadata resource, BooleanSupplier statusChanged, boolean active, Instant now) {
+            HasMetadata read,
+            Optional<HasMetadata> updated,
+            Report report,
+            StatusWriter<HasMetadata> statusWriter,
+            Instant now) {
+        HasMetadata resource = updated.orElse(read);
+        // More events are likely, unless this one has ended a rollout by making the resource ready.
+        boolean active = report.hasProblems()
+                || (causedByObjects && statusWriter.reader().notReadySince(read).isEmpty());
         int count = results.values().stream()
                 .mapToInt(result -> result.objects().size())
                 .sum();
@@ -184,7 +195,7 @@ public final class Reuse {
         }
         Instant expiry = last != null && last.expiry != null
                 ? last.expiry
-                : statusChanged.getAsBoolean() ? now.plus(MAX_STATUS_LAG) : null;
+                : updated.isPresent() && statusWriter.reportsDiffer(read, resource) ? now.plus(MAX_STATUS_LAG) : null;
         return new LastResults(resource.getMetadata().getResourceVersion(), results, nothingToPrune, expiry);
     }
 }

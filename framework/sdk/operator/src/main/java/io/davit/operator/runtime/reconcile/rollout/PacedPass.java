@@ -4,6 +4,7 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.DesiredObject;
+import io.davit.operator.runtime.reconcile.UpdatePolicy;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Held;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Wait;
@@ -20,7 +21,7 @@ import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
-import io.davit.operator.runtime.status.StatusWriter;
+import io.davit.operator.runtime.status.UpdatePending;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
@@ -29,7 +30,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Carries out the {@link RolloutTransitions} of one resource in one reconciliation. */
-final class PacedPass implements RolloutPass {
+final class PacedPass implements UpdatePolicy.Pass {
 
     private final Rollouts rollouts;
     private final RolloutTransitions transitions;
@@ -101,7 +102,7 @@ final class PacedPass implements RolloutPass {
         Facts facts = new Facts(
                 returned,
                 health,
-                rollouts.statusWriter().isReady(resource.get()),
+                rollouts.statusReader().isReady(resource.get()),
                 gate.isEdited(),
                 Request.of(resource.get()),
                 returned.held() == null ? Grant.NONE : findGrant(),
@@ -182,9 +183,9 @@ final class PacedPass implements RolloutPass {
         }
         Optional<Key> failure = rollouts.coordinator().findFailure(wait.held().causes());
         // After a restart, a halt stays visible until the coordinator has seen it again.
-        return rollouts.statusWriter().storedConditions(current).stream()
+        return rollouts.statusReader().storedConditions(current).stream()
                 .filter(each -> !rollouts.coordinator().hasLooked()
-                        && StatusWriter.UPDATE_PENDING_TYPE.equals(each.getType())
+                        && UpdatePending.TYPE.equals(each.getType())
                         && "True".equals(each.getStatus()))
                 .findFirst()
                 .or(() -> Optional.of(RolloutMessages.pending(current, wait, failure)));

@@ -23,4 +23,12 @@ public record Pacing(
     public boolean appliesTo(OperatorPlan plan) {
         return rollouts && plan.canBePaced();
     }
+
+    /**
+     * Returns how many resources may have a disrupted member at once. Paced rollouts have their own budgets, and every other
+     * disruption of such an operator has been asked for.
+     */
+    public int disruptionSlotsOf(OperatorPlan plan) {
+        return appliesTo(plan) ? Integer.MAX_VALUE : maxConcurrentDisruptions;
+    }
 }

@@ -185,10 +185,9 @@ record RolloutAnnotation(String operatorName) {
     }
 
     /** Returns the merge patch that stores the state. */
-    ObjectNode toPatch(HasMetadata resource, RolloutState state, boolean removesRequest) {
+    ObjectNode toMetadataPatch(HasMetadata resource, RolloutState state, boolean removesRequest) {
         ObjectNode patch = MAPPER.createObjectNode();
-        ObjectNode annotations =
-                patch.putObject("metadata").putObject("annotations").put(key(), toJson(resource, state));
+        ObjectNode annotations = patch.putObject("annotations").put(key(), toJson(resource, state));
         if (removesRequest) {
             annotations.putNull(Request.ANNOTATION);
         }

@@ -102,7 +102,7 @@ public final class RolloutCoordinator {
     }
 
     /** @param schedulePoll replaces the time at which {@link #poll} is called */
-    public void connect(Consumer<Instant> schedulePoll, BiConsumer<Key, String> enqueue) {
+    void connect(Consumer<Instant> schedulePoll, BiConsumer<Key, String> enqueue) {
         queue = new Queue(schedulePoll, enqueue);
     }
 
@@ -111,15 +111,19 @@ public final class RolloutCoordinator {
                 annotation.operatorName(), resources.scope().kind().name(), telemetry, leading);
     }
 
-    public void close() {
+    void close() {
         Optional.ofNullable(meters).ifPresent(RolloutMeters::close);
     }
 
     /** Discards what this replica has seen in an earlier term. */
-    public void reset() {
+    void reset() {
         view = NO_VIEW;
         lastListing = null;
         offeredSince.clear();
+    }
+
+    Pacing pacing() {
+        return pacing;
     }
 
     boolean hasLooked() {

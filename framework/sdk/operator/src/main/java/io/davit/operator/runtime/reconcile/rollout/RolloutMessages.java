@@ -9,7 +9,7 @@ import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
-import io.davit.operator.runtime.status.StatusWriter;
+import io.davit.operator.runtime.status.UpdatePending;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -71,7 +71,7 @@ final class RolloutMessages {
     }
 
     static boolean reportsFailure(Condition condition) {
-        return StatusWriter.UPDATE_PENDING_TYPE.equals(condition.getType())
+        return UpdatePending.TYPE.equals(condition.getType())
                 && "False".equals(condition.getStatus())
                 && HALTED_REASON.equals(condition.getReason());
     }
@@ -105,7 +105,7 @@ final class RolloutMessages {
 
     private static Condition condition(String status, String reason, String message) {
         return new ConditionBuilder()
-                .withType(StatusWriter.UPDATE_PENDING_TYPE)
+                .withType(UpdatePending.TYPE)
                 .withStatus(status)
                 .withReason(reason)
                 .withMessage(message)

@@ -9,18 +9,25 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.apply.ConditionalPatch;
 import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.reconcile.ObjectSteps;
+import io.davit.operator.runtime.reconcile.UpdatePolicy;
 import io.davit.operator.runtime.reconcile.dependent.DependentCaches;
 import io.davit.operator.runtime.reconcile.disruption.DisruptionSlots;
+import io.davit.operator.runtime.reconcile.observation.Observer;
+import io.davit.operator.runtime.reconcile.placement.ClusterObjects;
 import io.davit.operator.runtime.reconcile.related.RelatedObjects;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Progress;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Turn;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Unfinished;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Unknown;
+import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.MethodWalk;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.davit.operator.runtime.status.StatusReader;
 import io.davit.operator.runtime.status.StatusWriter;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.HashSet;
@@ -29,7 +36,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +49,6 @@ public record Rollouts(
         OperatorPlan plan,
         Pacing pacing,
         ApiClient api,
-        InformerCache<HasMetadata> resources,
         DependentCaches dependents,
         RelatedObjects related,
         StatusWriter<HasMetadata> statusWriter,
@@ -46,7 +56,8 @@ public record Rollouts(
         DisruptionSlots slots,
         Forecaster forecaster,
         RolloutCoordinator coordinator,
-        ConcurrentMap<Key, Memo> memos) {
+        ConcurrentMap<Key, Memo> memos)
+        implements UpdatePolicy {
 
     /** What this process has found out about its own code and one resource. Only its reconciliations use it. */
     public static final class Memo {
@@ -68,12 +79,66 @@ public record Rollouts(
         RolloutState.@Nullable Held disruptive;
     }
 
-    public RolloutPass begin(CurrentResource resource, StepScope scope) {
-        return pacing.appliesTo(plan) ? new PacedPass(this, resource, scope) : RolloutPass.NONE;
+    /** Creates the policy of an operator to which the pacing {@linkplain Pacing#appliesTo applies}. */
+    public static Rollouts create(
+            ObjectSteps objects,
+            ArgumentResolver resolver,
+            Observer observer,
+            DisruptionSlots slots,
+            StatusWriter<HasMetadata> statusWriter,
+            Events events,
+            RolloutCoordinator coordinator) {
+        ClusterObjects home = objects.home();
+        Forecaster forecaster = new Forecaster(
+                objects.plan(),
+                resolver,
+                scope -> arguments -> objects.runReadOnly(arguments, scope, scope.resource()),
+                observer,
+                home.desired().planner(),
+                objects.guarded(),
+                home.pruner());
+        return new Rollouts(
+                objects.plan(),
+                coordinator.pacing(),
+                home.api(),
+                home.dependents(),
+                home.related(),
+                statusWriter,
+                events,
+                slots,
+                forecaster,
+                coordinator,
+                new ConcurrentHashMap<>());
     }
 
+    @Override
+    public Pass begin(CurrentResource resource, StepScope scope) {
+        return new PacedPass(this, resource, scope);
+    }
+
+    @Override
+    public boolean needsEveryResult() {
+        return true;
+    }
+
+    @Override
+    public void connect(Function<Runnable, Consumer<Instant>> timers, BiConsumer<Key, String> enqueue) {
+        coordinator.connect(timers.apply(coordinator::poll), enqueue);
+    }
+
+    @Override
+    public void startTerm() {
+        coordinator.reset();
+    }
+
+    @Override
     public void forget(Key resource) {
         memos.remove(resource);
+    }
+
+    @Override
+    public void close() {
+        coordinator.close();
     }
 
     Memo memoOf(HasMetadata resource) {
@@ -101,12 +166,12 @@ public record Rollouts(
                                 dependents.listDependents(resource, step).isEmpty())) {
             return RolloutState.unrecorded(pacing.release(), 0, unfinished, Map.of());
         }
-        boolean observed = statusWriter.isCurrentGenerationObserved(resource) && !wasRestoredDuringEdit(resource);
-        boolean failed = statusWriter.storedConditions(resource).stream().anyMatch(RolloutMessages::reportsFailure);
+        boolean observed = statusReader().isCurrentGenerationObserved(resource) && !wasRestoredDuringEdit(resource);
+        boolean failed = statusReader().storedConditions(resource).stream().anyMatch(RolloutMessages::reportsFailure);
         return RolloutState.unrecorded(
                 null,
                 observed ? generationOf(resource) : 0,
-                observed && !statusWriter.isReady(resource) ? unfinished : new Unknown(),
+                observed && !statusReader().isReady(resource) ? unfinished : new Unknown(),
                 failed ? Map.of(RolloutState.RELEASE, new Turn(now, true, null, true)) : Map.of());
     }
 
@@ -118,7 +183,14 @@ public record Rollouts(
         if (plan.writesStandardConditions()) {
             HasMetadata stored = resource.get();
             long firstUnapplied = generationOf(stored) + (wasRestoredDuringEdit(stored) ? 0 : 1);
-            statusWriter.invalidateReadyFrom(stored, firstUnapplied).ifPresent(resource::wrote);
+            List<Condition> conditions = statusReader().storedConditions(stored).stream()
+                    .map(each -> StatusReader.isReadyCondition(each)
+                                    && each.getObservedGeneration() instanceof Long observed
+                                    && observed >= firstUnapplied
+                            ? each.edit().withObservedGeneration(0L).build()
+                            : each)
+                    .toList();
+            statusWriter.replaceConditions(stored, conditions).ifPresent(resource::wrote);
         }
     }
 
@@ -140,12 +212,12 @@ public record Rollouts(
     private boolean wasEditedWithoutPacing(HasMetadata resource, RolloutState state) {
         return state.phase() == RolloutState.Phase.SETTLED
                 && plan.writesStandardConditions()
-                && statusWriter.isReady(resource);
+                && statusReader().isReady(resource);
     }
 
     void store(CurrentResource resource, RolloutState state, boolean removesRequest) {
         HasMetadata stored = resource.get();
-        resource.wrote(patch(stored, annotation().toPatch(stored, state, removesRequest), resources));
+        resource.patchMetadataThroughCache(stored, annotation().toMetadataPatch(stored, state, removesRequest));
         memoOf(stored).annotation = annotation().textOf(resource.get());
     }
 
@@ -167,6 +239,10 @@ public record Rollouts(
         };
         return Optional.ofNullable(objects)
                 .map(found -> Inputs.digestsOf(api, related.referencesOf(Key.of(resource), step), found));
+    }
+
+    StatusReader statusReader() {
+        return statusWriter.reader();
     }
 
     RolloutAnnotation annotation() {

@@ -20,7 +20,7 @@ import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.reconcile.task.TaskTransitions.StatusVerdict;
-import io.davit.operator.runtime.status.StatusWriter;
+import io.davit.operator.runtime.status.StatusReader;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -37,7 +37,7 @@ public record TaskCalls(
         MethodInvoker invoker,
         BackgroundWork backgroundWork,
         ApiClient api,
-        StatusWriter<HasMetadata> statusWriter,
+        StatusReader statusReader,
         InformerCache<HasMetadata> resources) {
     private static final Logger LOG = LoggerFactory.getLogger(TaskCalls.class);
     private static final String CANCEL_ANNOTATION = "davit.io/cancel";
@@ -96,7 +96,7 @@ public record TaskCalls(
     }
 
     List<Condition> conditionsOf(HasMetadata resource) {
-        return statusWriter.storedConditions(resource);
+        return statusReader.storedConditions(resource);
     }
 
     /** Returns the state of a call that has outlived the in-memory state of its resource. */

@@ -4,11 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.apply.ConditionalPatch;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
-import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -21,7 +18,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Keeps the annotation of the {@link FinishedTasks} up to date, and copies it back into the status after a restore. */
-public record TaskCopies(FinishedTasks finished, ApiClient api, StatusWriter<HasMetadata> statusWriter) {
+public record TaskCopies(FinishedTasks finished, StatusWriter<HasMetadata> statusWriter) {
     private static final Problem RESTORED =
             new Problem(null, Problem.Severity.WAITING, Problem.PROGRESSING, "the resource was restored");
 
@@ -33,7 +30,7 @@ public record TaskCopies(FinishedTasks finished, ApiClient api, StatusWriter<Has
     public void restore(
             CurrentResource resource, BiFunction<Step, HasMetadata, Optional<TaskSubject>> subjects, Instant now) {
         if (finished.plan().has(Role.TASK) && finished.isRestored(resource.get())) {
-            List<Condition> stored = statusWriter.storedConditions(resource.get());
+            List<Condition> stored = statusWriter.reader().storedConditions(resource.get());
             List<Condition> dropped = new ArrayList<>(finished.findDropped(resource.get(), stored));
             List<Condition> all =
                     Stream.concat(stored.stream(), dropped.stream()).toList();
@@ -54,31 +51,19 @@ public record TaskCopies(FinishedTasks finished, ApiClient api, StatusWriter<Has
     }
 
     /** Precedes the status write, so that no backup has an outcome without its copy. */
-    public Report save(CurrentResource resource, Tasks tasks) {
-        HasMetadata before = resource.get();
-        HasMetadata after = save(before, tasks);
-        if (!after.getMetadata()
-                .getResourceVersion()
-                .equals(before.getMetadata().getResourceVersion())) {
-            resource.wrote(after);
-        }
-        return Report.EMPTY;
-    }
-
-    /** Returns the resource with an annotation that is up to date. */
-    public HasMetadata save(HasMetadata resource, Tasks tasks) {
+    public void save(CurrentResource resource, Tasks tasks) {
         if (!finished.plan().has(Role.TASK)) {
-            return resource;
+            return;
         }
+        HasMetadata read = resource.get();
         Optional<String> value = finished.valueFor(
-                resource,
-                Stream.concat(tasks.conditions().stream(), statusWriter.storedConditions(resource).stream())
+                read,
+                Stream.concat(tasks.conditions().stream(), statusWriter.reader().storedConditions(read).stream())
                         .toList());
-        if (value.equals(Annotations.get(resource, finished.annotationKey()))) {
-            return resource;
+        if (!value.equals(Annotations.get(read, finished.annotationKey()))) {
+            ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+            metadata.putObject("annotations").put(finished.annotationKey(), value.orElse(null));
+            resource.patchMetadata(read, metadata);
         }
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("metadata").putObject("annotations").put(finished.annotationKey(), value.orElse(null));
-        return ConditionalPatch.merge(api, finished.plan().name(), resource, patch);
     }
 }

@@ -62,7 +62,7 @@ class BackgroundWorkTest {
         Call first = work.startCall(arguments, body);
         TestServer.await("the report", () -> first.latestValue().isPresent());
 
-        work.stopAll();
+        work.close();
 
         assertThat(first.isFinished()).isTrue();
         assertThat(first.latestValue()).isEmpty();

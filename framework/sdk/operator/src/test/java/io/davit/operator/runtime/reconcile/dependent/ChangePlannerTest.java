@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.reconcile.dependent;
 
-import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import static io.davit.operator.runtime.reconcile.TestObjects.API;
 import static io.davit.operator.runtime.reconcile.TestObjects.dependent;
 import static io.davit.operator.runtime.reconcile.TestObjects.object;
@@ -20,6 +19,7 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.Applier;
 import io.davit.operator.runtime.apply.DeletionLog;
 import io.davit.operator.runtime.apply.DesiredObject;
+import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.apply.Location;
 import io.davit.operator.runtime.apply.Ownership;

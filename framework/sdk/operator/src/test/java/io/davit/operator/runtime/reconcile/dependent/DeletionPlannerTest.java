@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.reconcile.dependent;
 
-import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import static io.davit.operator.runtime.reconcile.TestObjects.dependent;
 import static io.davit.operator.runtime.reconcile.TestObjects.object;
 import static io.davit.operator.runtime.reconcile.TestObjects.resource;
@@ -13,7 +12,7 @@ import io.davit.operator.Resources;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.Item;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.apply.OwnershipMetadata;
+import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;

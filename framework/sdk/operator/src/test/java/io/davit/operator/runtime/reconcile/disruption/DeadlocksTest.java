@@ -55,7 +55,7 @@ class DeadlocksTest {
         ready, other-group down last | 600                       | false
         """)
     void awaitedTaskStartsTenMinutesAfterAFailedRestart(String members, int seconds, boolean starts) {
-        Deadlocks deadlocks = find(Members.of(members), seconds, Map.of("servers", List.of("config", "backup")));
+        Deadlocks deadlocks = find(TestMembers.of(members), seconds, Map.of("servers", List.of("config", "backup")));
 
         assertThat(deadlocks.awaitedTasks()).isEqualTo(starts ? List.of(PLAN.step("backup")) : List.of());
     }
@@ -65,12 +65,12 @@ class DeadlocksTest {
         Map<String, List<String>> waits =
                 Map.of("servers", List.of("proxies"), "proxies", List.of("servers", "backup"));
 
-        assertThat(find(Members.of("down last"), 600, waits).awaitedTasks()).containsExactly(PLAN.step("backup"));
+        assertThat(find(TestMembers.of("down last"), 600, waits).awaitedTasks()).containsExactly(PLAN.step("backup"));
     }
 
     @Test
     void onlyMembersOfTheAwaitedTierMayGoAhead() {
-        Members members = Members.of("down last, ready, other-group");
+        TestMembers members = TestMembers.of("down last, ready, other-group");
         Member.Id disrupted = members.get(0).id();
         Deadlocks forProxies = find(members, 600, Map.of("servers", List.of("proxies", "servers")));
         Deadlocks forOthers = find(members, 600, Map.of("servers", List.of("backup", "config")));
@@ -80,11 +80,11 @@ class DeadlocksTest {
         assertThat(forOthers.waitsFor(disrupted, members.get(2).id())).isFalse();
     }
 
-    private static Deadlocks find(Members members, int seconds, Map<String, List<String>> waits) {
+    private static Deadlocks find(TestMembers members, int seconds, Map<String, List<String>> waits) {
         return Deadlocks.find(
                 PLAN,
                 members.roster(),
-                Members.DISRUPTED_AT.plusSeconds(seconds),
+                TestMembers.DISRUPTED_AT.plusSeconds(seconds),
                 step -> waits.getOrDefault(step.name(), List.of()).stream()
                         .map(PLAN::step)
                         .collect(Collectors.toSet()));

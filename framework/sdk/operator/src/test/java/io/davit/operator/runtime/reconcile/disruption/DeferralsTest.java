@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** "Operate the members" in {@code rolling-upgrades.md}. */
 class DeferralsTest {
 
-    private static final Members MEMBERS = Members.of("ready, ready, ready, ready, ready");
+    private static final TestMembers MEMBERS = TestMembers.of("ready, ready, ready, ready, ready");
     private static final Instant ADVICE_DUE = Instant.EPOCH.plus(Duration.ofMinutes(15));
 
     private final Deferrals deferrals = new Deferrals();

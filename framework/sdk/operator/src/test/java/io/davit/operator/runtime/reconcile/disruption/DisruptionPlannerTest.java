@@ -1,7 +1,7 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
-import static io.davit.operator.runtime.reconcile.disruption.Members.GROUP;
-import static io.davit.operator.runtime.reconcile.disruption.Members.SETTLED;
+import static io.davit.operator.runtime.reconcile.disruption.TestMembers.GROUP;
+import static io.davit.operator.runtime.reconcile.disruption.TestMembers.SETTLED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.cache.Key;
@@ -124,8 +124,8 @@ class DisruptionPlannerTest {
     }
 
     private static boolean isDeadlocked(String members, String revision) {
-        DisruptionPlanner.Plan plan =
-                planner(Members.of(members)).plan(new Circumstances(false, Deadlocks.NONE, Map.of(GROUP, revision)));
+        DisruptionPlanner.Plan plan = planner(TestMembers.of(members))
+                .plan(new Circumstances(false, Deadlocks.NONE, Map.of(GROUP, revision)));
         return plan.offers().isEmpty()
                 && !plan.blocked().isEmpty()
                 && plan.blocked().stream().noneMatch(DisruptionPlanner.Blocked::needsDecision);
@@ -178,13 +178,13 @@ class DisruptionPlannerTest {
         down outdated guess, ready guess  | RESTART a-0
         """)
     void memberThatIsStillStartingKeepsARevisionThatHasWorked(String before, String expected) {
-        Members earlier = Members.of(before);
+        TestMembers earlier = TestMembers.of(before);
         Roster.LastDisruption last = planner(earlier)
-                .withDisruption(restart(earlier.get(0)), desiring("v2"), Members.DISRUPTED_AT)
+                .withDisruption(restart(earlier.get(0)), desiring("v2"), TestMembers.DISRUPTED_AT)
                 .last();
-        Members now = Members.of("down outdated, down");
+        TestMembers now = TestMembers.of("down outdated, down");
 
-        assertThat(describePlan(new Members(now.list(), now.roster().withLast(last)), "v3"))
+        assertThat(describePlan(new TestMembers(now.list(), now.roster().withLast(last)), "v3"))
                 .isEqualTo(expected);
     }
 
@@ -195,11 +195,12 @@ class DisruptionPlannerTest {
         Deployment/  | v2 | a-1 waits: a-0 is not ready with the new revision
         """)
     void memberReturnsToARevisionThatHasWorkedInItsGroup(String group, String desired, String expected) {
-        Members members = Members.of("down, down outdated");
+        TestMembers members = TestMembers.of("down, down outdated");
         Member.Id starting = new Member.Id(group, members.get(0).id().key());
         Roster roster = members.roster().withLast(new Roster.LastDisruption(starting, null, false, "v2"));
 
-        assertThat(describePlan(new Members(members.list(), roster), desired)).isEqualTo(expected);
+        assertThat(describePlan(new TestMembers(members.list(), roster), desired))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -285,7 +286,7 @@ class DisruptionPlannerTest {
         """)
     void memberThatBlocksTheRemovalForWhichItWaitsNeedsADecision(String members, String expected) {
         DisruptionPlanner.Plan plan =
-                planner(Members.of(members)).plan(new Circumstances(false, Deadlocks.NONE, Map.of(GROUP, SETTLED)));
+                planner(TestMembers.of(members)).plan(new Circumstances(false, Deadlocks.NONE, Map.of(GROUP, SETTLED)));
 
         assertThat(plan.blocked().stream()
                         .filter(DisruptionPlanner.Blocked::needsDecision)
@@ -369,7 +370,7 @@ class DisruptionPlannerTest {
         replaced volumes_left                      | REPLACED
         """)
     void rosterFollowsWhatHasHappenedToAMember(String description, @Nullable Phase expected) {
-        Members members = Members.of(description);
+        TestMembers members = TestMembers.of(description);
 
         assertThat(DisruptionPlanner.synchronize(members.roster(), members.list())
                         .phaseOf(members.get(0).id()))
@@ -379,7 +380,7 @@ class DisruptionPlannerTest {
     @ParameterizedTest
     @CsvSource({"bypass, false", "bypass outdated, true", "bypass guess, true"})
     void unusedBypassDoesNotApplyToALaterDisruption(String description, boolean remains) {
-        Members members = Members.of(description);
+        TestMembers members = TestMembers.of(description);
 
         assertThat(DisruptionPlanner.synchronize(members.roster(), members.list())
                         .isRequested(Request.BYPASS, members.get(0)))
@@ -396,7 +397,7 @@ class DisruptionPlannerTest {
         "guess, false"
     })
     void revisionIsSettledOnceAllMembersOfItsGroupAreReadyWithIt(String second, boolean settled) {
-        assertThat(planner(Members.of("ready, " + second))
+        assertThat(planner(TestMembers.of("ready, " + second))
                         .findSettled(Map.of(GROUP, "v2"))
                         .containsKey(GROUP))
                 .isEqualTo(settled);
@@ -412,7 +413,7 @@ class DisruptionPlannerTest {
         "last removed, false"
     })
     void disruptionEndsWhenItsMemberIsBackOrGone(String second, boolean recovered) {
-        assertThat(planner(Members.of("ready, " + second)).hasRecovered()).isEqualTo(recovered);
+        assertThat(planner(TestMembers.of("ready, " + second)).hasRecovered()).isEqualTo(recovered);
     }
 
     @ParameterizedTest
@@ -425,13 +426,13 @@ class DisruptionPlannerTest {
         """)
     void repairDoesNotEndTheDisruptionOfAnotherMember(
             String description, int last, boolean slot, boolean outage, String proven) {
-        Members members = Members.of(description);
+        TestMembers members = TestMembers.of(description);
 
         assertThat(planner(members)
-                        .withDisruption(restart(members.get(0)), desiring("v2"), Members.DISRUPTED_AT)
+                        .withDisruption(restart(members.get(0)), desiring("v2"), TestMembers.DISRUPTED_AT)
                         .last())
                 .isEqualTo(new Roster.LastDisruption(
-                        members.get(last).id(), slot ? Members.DISRUPTED_AT : null, outage, proven));
+                        members.get(last).id(), slot ? TestMembers.DISRUPTED_AT : null, outage, proven));
     }
 
     private static String describePlan(String members) {
@@ -439,10 +440,10 @@ class DisruptionPlannerTest {
     }
 
     private static String describePlan(String members, String revision) {
-        return describePlan(Members.of(members), revision);
+        return describePlan(TestMembers.of(members), revision);
     }
 
-    private static String describePlan(Members members, String revision) {
+    private static String describePlan(TestMembers members, String revision) {
         DisruptionPlanner.Plan plan = planner(members).plan(desiring(revision));
         return Stream.concat(
                         plan.offers().stream()
@@ -457,7 +458,7 @@ class DisruptionPlannerTest {
         return new Circumstances(false, Deadlocks.NONE, Map.of(GROUP, revision));
     }
 
-    private static DisruptionPlanner planner(Members members) {
+    private static DisruptionPlanner planner(TestMembers members) {
         return new DisruptionPlanner(members.roster(), members.list());
     }
 

@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
-import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.Template;
@@ -9,6 +8,7 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.apply.Applier;
 import io.davit.operator.runtime.apply.DeletionLog;
+import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import io.davit.operator.runtime.apply.Ownership;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.fabric8.kubernetes.api.model.ConfigMap;

@@ -29,8 +29,8 @@ class ProcedureTest {
     private static final Duration BACKOFF = Duration.ofHours(1);
 
     private final FakeEffects effects = new FakeEffects();
-    private Instant now = Members.DISRUPTED_AT;
-    private String revision = Members.SETTLED;
+    private Instant now = TestMembers.DISRUPTED_AT;
+    private String revision = TestMembers.SETTLED;
 
     @Test
     void doesNothingWhileAllMembersAreUpToDate() {
@@ -68,7 +68,7 @@ class ProcedureTest {
         run("restart, ready");
 
         assertThat(effects.roster)
-                .isEqualTo(Members.of("ending last proven, ready").roster());
+                .isEqualTo(TestMembers.of("ending last proven, ready").roster());
     }
 
     @Test
@@ -253,7 +253,7 @@ class ProcedureTest {
         Report report = run("last, ready");
 
         assertThat(effects.roster.isDisrupted()).isFalse();
-        assertThat(effects.roster.settled()).containsEntry(Members.GROUP, "v2");
+        assertThat(effects.roster.settled()).containsEntry(TestMembers.GROUP, "v2");
         assertThat(delayOf(report)).isEqualTo(Duration.ZERO);
     }
 
@@ -261,7 +261,8 @@ class ProcedureTest {
     void disruptionGoesOnWithTheNextMember() {
         run("last, outdated");
 
-        assertThat(effects.roster).isEqualTo(Members.of("ready, last proven").roster());
+        assertThat(effects.roster)
+                .isEqualTo(TestMembers.of("ready, last proven").roster());
     }
 
     @ParameterizedTest
@@ -272,14 +273,14 @@ class ProcedureTest {
 
         Report report = run("ready, ready");
 
-        assertThat(effects.roster.settled()).containsEntry(Members.GROUP, expected);
+        assertThat(effects.roster.settled()).containsEntry(TestMembers.GROUP, expected);
         assertThat(report.requeue().equals(Requeue.NEVER)).isEqualTo(current);
     }
 
     private Report run(String description) {
-        Members members = Members.of(description);
+        TestMembers members = TestMembers.of(description);
         effects.roster = members.roster();
-        Circumstances circumstances = new Circumstances(false, Deadlocks.NONE, Map.of(Members.GROUP, revision));
+        Circumstances circumstances = new Circumstances(false, Deadlocks.NONE, Map.of(TestMembers.GROUP, revision));
         return new Procedure(
                         members.roster(),
                         members.list(),
@@ -369,7 +370,7 @@ class ProcedureTest {
 
         @Override
         public Instant recordDeferred(List<Offer> offers) {
-            return Members.DISRUPTED_AT;
+            return TestMembers.DISRUPTED_AT;
         }
 
         @Override

@@ -24,7 +24,7 @@ class RosterTest {
         missing replaced, ready                  | false
         """)
     void onlyARepairAndTheFirstMembersAreCreatedAtOnce(String description, boolean expected) {
-        Members members = Members.of(description);
+        TestMembers members = TestMembers.of(description);
 
         assertThat(members.roster().permitsCreation(members.get(0).id())).isEqualTo(expected);
     }
@@ -40,23 +40,23 @@ class RosterTest {
         ready, other-group removing | true         | false
         """)
     void isDisruptedUntilARestartOrARemovalHasEnded(String description, boolean resource, boolean group) {
-        Roster roster = Members.of(description).roster();
+        Roster roster = TestMembers.of(description).roster();
 
         assertThat(roster.isDisrupted()).isEqualTo(resource);
-        assertThat(roster.isDisrupted(Members.GROUP)).isEqualTo(group);
+        assertThat(roster.isDisrupted(TestMembers.GROUP)).isEqualTo(group);
     }
 
     @Test
     void findsJoiningMembersByGroup() {
-        Roster roster = Members.of("ready, other-group joining").roster();
+        Roster roster = TestMembers.of("ready, other-group joining").roster();
 
-        assertThat(roster.hasJoiningMember(Members.GROUP)).isFalse();
-        assertThat(roster.hasJoiningMember(Members.OTHER_GROUP)).isTrue();
+        assertThat(roster.hasJoiningMember(TestMembers.GROUP)).isFalse();
+        assertThat(roster.hasJoiningMember(TestMembers.OTHER_GROUP)).isTrue();
     }
 
     @Test
     void requestIsConsumedOnlyByTheMemberThatItNames() {
-        Members members = Members.of("restart bypass, ready");
+        TestMembers members = TestMembers.of("restart bypass, ready");
 
         assertThat(members.roster().consume(Request.RESTART, members.get(1))).isEqualTo(members.roster());
         assertThat(members.roster().consume(Request.RESTART, members.get(0)).requests())

@@ -30,13 +30,13 @@ class StuckMemberTest {
         """)
     void blamesANewRevisionOrElseTheDataOfTheOnlyMemberThatIsNotReady(
             String members, @Nullable String revision, @Nullable String expected) {
-        assertThat(find(members, Members.GROUP, revision).map(stuck -> stuck.name() + " " + stuck.remedy()))
+        assertThat(find(members, TestMembers.GROUP, revision).map(stuck -> stuck.name() + " " + stuck.remedy()))
                 .isEqualTo(Optional.ofNullable(expected));
     }
 
     @Test
     void groupThatWasNeverReadyHasNothingToRevertTo() {
-        assertThat(find("other-group down", Members.OTHER_GROUP, "v2")).isEmpty();
+        assertThat(find("other-group down", TestMembers.OTHER_GROUP, "v2")).isEmpty();
     }
 
     @ParameterizedTest
@@ -52,7 +52,7 @@ class StuckMemberTest {
         """)
     void advisesARevertAtTheFirstFaultButAReplacementNeverEarly(
             String revision, boolean faulty, boolean fromData, int restarts, int seconds, @Nullable String expected) {
-        Optional<String> advice = find("ready, down", Members.GROUP, revision)
+        Optional<String> advice = find("ready, down", TestMembers.GROUP, revision)
                 .orElseThrow()
                 .advise(new StuckMember.Evidence(
                         faulty, fromData, restarts, Instant.EPOCH, Instant.ofEpochSecond(seconds)));
@@ -64,8 +64,8 @@ class StuckMemberTest {
     @ParameterizedTest
     @CsvSource({"'ready, down last', true", "'last, down', false"})
     void patienceCountsFromTheMembersOwnRestart(String members, boolean advised) {
-        Instant now = Members.DISRUPTED_AT.plusSeconds(600);
-        StuckMember stuck = find(members, Members.GROUP, "v2").orElseThrow();
+        Instant now = TestMembers.DISRUPTED_AT.plusSeconds(600);
+        StuckMember stuck = find(members, TestMembers.GROUP, "v2").orElseThrow();
 
         assertThat(stuck.advise(new StuckMember.Evidence(false, false, 0, now, now))
                         .isPresent())
@@ -73,7 +73,7 @@ class StuckMemberTest {
     }
 
     private static Optional<StuckMember> find(String description, String group, @Nullable String revision) {
-        Members members = Members.of(description);
+        TestMembers members = TestMembers.of(description);
         return StuckMember.find(
                 group,
                 members.list(),

@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.reconcile.model;
 
-import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
 import io.davit.operator.HomeCluster;
@@ -14,7 +13,7 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.Item;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.AdoptedDeployments;
-import io.davit.operator.runtime.apply.OwnershipMetadata;
+import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import io.davit.operator.runtime.reconcile.dependent.Deletion;
 import io.davit.operator.runtime.reconcile.dependent.DeletionPlanner;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;

@@ -323,8 +323,8 @@ class RolloutTransitionsTest {
                 .allSatisfy(state -> assertThat(annotation.read(
                                 resource,
                                 annotation
-                                        .toPatch(resource, state, false)
-                                        .at("/metadata/annotations/shops~1rollout-state")
+                                        .toMetadataPatch(resource, state, false)
+                                        .at("/annotations/shops~1rollout-state")
                                         .asText()))
                         .contains(state));
     }

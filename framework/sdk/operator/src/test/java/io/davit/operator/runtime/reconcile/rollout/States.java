@@ -47,8 +47,8 @@ final class States {
     /** Returns the annotation's value. */
     static String toJson(HasMetadata resource, RolloutState state) {
         return PacedTests.ANNOTATION
-                .toPatch(resource, state, false)
-                .at("/metadata/annotations/sites~1rollout-state")
+                .toMetadataPatch(resource, state, false)
+                .at("/annotations/sites~1rollout-state")
                 .asText();
     }
 

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The members of a table test, and their roster. */
-record Members(List<Member> list, Roster roster) {
+record TestMembers(List<Member> list, Roster roster) {
 
     static final String GROUP = "StatefulSet/";
     static final String OTHER_GROUP = "Deployment/";
@@ -47,7 +47,7 @@ record Members(List<Member> list, Roster roster) {
      *   <li>{@code other-group}: it belongs to another method
      * </ul>
      */
-    static Members of(String description) {
+    static TestMembers of(String description) {
         List<Member> members = new ArrayList<>();
         Roster roster = Roster.EMPTY.withSettled(Map.of(GROUP, SETTLED));
         Map<Request, String> requests = new EnumMap<>(Request.class);
@@ -71,7 +71,7 @@ record Members(List<Member> list, Roster roster) {
             }
             assertThat(words).as("unknown words").isEmpty();
         }
-        return new Members(members, roster.withRequests(requests));
+        return new TestMembers(members, roster.withRequests(requests));
     }
 
     Member get(int ordinal) {
