@@ -101,7 +101,7 @@
   correct: "Request.NOW || (granted"
   faulty: "Request.NOW || held.isEdited() || (granted"
 - name: memory-outlives-term
-  file: reconcile/ResourceState
+  file: reconcile/queue/ResourceState
   correct: "expired = uid != null;"
   faulty: ""
 - name: optional-input-frees-restart

@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaStaticInitializer;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
@@ -17,6 +18,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.Architectures;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -48,6 +50,8 @@ class ArchitectureTest {
     /** What the public {@code ReviewEndpoint} returns and throws. */
     private static final Set<String> REVIEW_ENDPOINT_TYPES = Set.of(
             "io.davit.webhook.review.AdmissionReviews$Answer", "io.davit.webhook.review.MalformedReviewException");
+
+    private static final String RECONCILE = "io.davit.operator.runtime.reconcile";
 
     private static final String PROTOBUF_CLASS = ".*Proto(\\$.*)?";
 
@@ -201,6 +205,71 @@ class ArchitectureTest {
                             .matcher(access.getTargetOwner().getName() + "#" + access.getName())
                             .matches()))
             .because("one seed must decide everything that happens in a lifecycle test");
+
+    @ArchTest
+    static final ArchRule theReconcileCoreImportsOneWay = Architectures.layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .layer("startup")
+            .definedBy(RECONCILE + ".startup")
+            .layer("queue")
+            .definedBy(RECONCILE + ".queue")
+            .layer("preview")
+            .definedBy(RECONCILE + ".preview")
+            .layer("reconciliation")
+            .definedBy(JavaClass.Predicates.resideInAPackage(RECONCILE + "..")
+                    .and(JavaClass.Predicates.resideOutsideOfPackages(
+                            RECONCILE + ".startup", RECONCILE + ".queue", RECONCILE + ".preview")))
+            .whereLayer("startup")
+            .mayNotBeAccessedByAnyLayer()
+            .whereLayer("queue")
+            .mayOnlyBeAccessedByLayers("startup")
+            .whereLayer("preview")
+            .mayOnlyBeAccessedByLayers("startup")
+            .because("a reconciliation can then be read without knowing how it is started, queued or previewed");
+
+    @ArchTest
+    static final ArchRule onlyTheOperatorFactoryKnowsRollouts = noClasses()
+            .that()
+            .resideInAPackage("io.davit.operator..")
+            .and()
+            .resideOutsideOfPackage(RECONCILE + ".rollout")
+            .and()
+            .doNotHaveFullyQualifiedName(RECONCILE + ".startup.OperatorFactory")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(RECONCILE + ".rollout")
+            .because("a reader can then skip paced rollouts, which are behind UpdatePolicy");
+
+    @ArchTest
+    static final ArchRule aReconciliationUsesOnlyEffectsAndMembers = noClasses()
+            .that()
+            .haveNameMatching(Pattern.quote(RECONCILE + ".Reconciliation") + "(\\$.*)?")
+            .should()
+            .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
+                            RECONCILE + ".call",
+                            RECONCILE + ".disruption",
+                            RECONCILE + ".external",
+                            RECONCILE + ".task")
+                    .and(DescribedPredicate.not(
+                            HasName.Predicates.nameMatching(".*\\.(Effects|Members)(\\$Factory)?"))))
+            .because("a reader can then skip external calls, tasks and guarded members by these two names");
+
+    @ArchTest
+    static final ArchRule onlyCurrentResourcePatchesTheResource = noClasses()
+            .that()
+            .resideInAPackage(RECONCILE + "..")
+            .and()
+            .doNotHaveSimpleName("CurrentResource")
+            // These patch Leases and dependents.
+            .and()
+            .haveNameNotMatching(".*\\.(AnnotatedLease|MemberClient|Rollouts)")
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "sends a merge patch",
+                    access -> access.getName().equals("merge")
+                            && Set.of("ApiClient", "ConditionalPatch")
+                                    .contains(access.getTargetOwner().getSimpleName())))
+            .because("each write must have a precondition, and the next one must build on its response");
 
     @ArchTest
     static final ArchRule packagesAreNullMarked = classes()

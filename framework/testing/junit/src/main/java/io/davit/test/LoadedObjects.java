@@ -3,7 +3,7 @@ package io.davit.test;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.boot.WatchedNamespaces;
-import io.davit.operator.runtime.reconcile.RunningOperator;
+import io.davit.operator.runtime.reconcile.startup.RunningOperator;
 import io.davit.operator.runtime.state.RedactedState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;

@@ -22,8 +22,8 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.boot.OwnServer;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.preview.PreviewReport;
-import io.davit.operator.runtime.reconcile.ObjectSettings;
-import io.davit.operator.runtime.reconcile.OperatorPreview;
+import io.davit.operator.runtime.reconcile.startup.ObjectSettings;
+import io.davit.operator.runtime.reconcile.startup.OperatorFactory;
 import io.davit.operator.runtime.repair.StateEditor;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -639,7 +639,7 @@ class StateLifecycleTest {
     private String preview(Object release) {
         StringJoiner output = new StringJoiner("\n");
         OperatorPlan plan = OperatorPlan.of(release.getClass(), selector -> "for=" + name);
-        try (var preview = OperatorPreview.of(
+        try (var preview = OperatorFactory.newPreview(
                 plan, release, api(), Set.of(), name, ObjectSettings.NONE, new OperatorClock(Clock.systemUTC()))) {
             preview.run(Duration.ofSeconds(30), "", new PreviewReport(output::add));
         }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.plan.Role;
 import io.davit.operator.runtime.apply.RunningJobs;
-import io.davit.operator.runtime.reconcile.rollout.Pacing;
+import io.davit.operator.runtime.reconcile.Pacing;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.storage.Change;
 import io.davit.storage.Entry;

@@ -2,7 +2,7 @@ package io.davit.test.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.operator.plan.Step;
-import io.davit.operator.runtime.reconcile.rollout.Pacing;
+import io.davit.operator.runtime.reconcile.Pacing;
 import io.davit.test.fault.Fault;
 import io.davit.test.lifecycle.Violation.Promise;
 import io.fabric8.kubernetes.api.model.Service;

@@ -1,7 +1,7 @@
 package io.davit.test.lifecycle;
 
 import io.davit.operator.plan.OperatorPlan;
-import io.davit.operator.runtime.reconcile.rollout.Pacing;
+import io.davit.operator.runtime.reconcile.Pacing;
 import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.storage.Store;

@@ -7,7 +7,7 @@ import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.cluster.Settings;
 import io.davit.operator.runtime.metrics.Telemetry;
-import io.davit.operator.runtime.reconcile.ObjectSettings;
+import io.davit.operator.runtime.reconcile.startup.ObjectSettings;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;

@@ -1,11 +1,11 @@
 package io.davit.diagnosis.tree;
 
-import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.diagnosis.tree.ObjectTree.Found;
 import io.davit.diagnosis.tree.ObjectTree.Relation;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.HomeOwnershipMetadata;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.discovery.ServerResource;
 import io.davit.operator.runtime.explain.ResourceReport.Reference;

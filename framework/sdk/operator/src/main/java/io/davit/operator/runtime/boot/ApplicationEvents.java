@@ -4,7 +4,7 @@ import io.davit.operator.Events;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.cluster.OperatorCluster;
-import io.davit.operator.runtime.reconcile.RunningOperator;
+import io.davit.operator.runtime.reconcile.startup.RunningOperator;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.function.Supplier;

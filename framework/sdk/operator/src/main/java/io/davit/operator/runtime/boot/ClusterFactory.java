@@ -10,7 +10,7 @@ import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.cluster.Settings;
 import io.davit.operator.runtime.leaderelection.LeaseTimes;
 import io.davit.operator.runtime.metrics.Telemetry;
-import io.davit.operator.runtime.reconcile.ObjectSettings;
+import io.davit.operator.runtime.reconcile.startup.ObjectSettings;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.operator.runtime.schedule.Platform;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;

@@ -33,7 +33,7 @@ import io.davit.operator.runtime.heap.HeapShrinker;
 import io.davit.operator.runtime.metrics.ApiMetrics;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.preview.ReadOnlyInterceptor;
-import io.davit.operator.runtime.reconcile.ObjectSettings;
+import io.davit.operator.runtime.reconcile.startup.ObjectSettings;
 import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;

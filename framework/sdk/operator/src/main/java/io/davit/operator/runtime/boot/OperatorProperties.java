@@ -1,7 +1,7 @@
 package io.davit.operator.runtime.boot;
 
 import io.davit.operator.client.LabelSelectors;
-import io.davit.operator.runtime.reconcile.rollout.Pacing;
+import io.davit.operator.runtime.reconcile.Pacing;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

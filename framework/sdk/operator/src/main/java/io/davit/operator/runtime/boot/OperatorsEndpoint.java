@@ -3,7 +3,7 @@ package io.davit.operator.runtime.boot;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.explain.Explanation;
-import io.davit.operator.runtime.reconcile.RunningOperator;
+import io.davit.operator.runtime.reconcile.startup.RunningOperator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

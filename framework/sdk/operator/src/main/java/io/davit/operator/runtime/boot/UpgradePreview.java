@@ -9,8 +9,9 @@ import io.davit.operator.runtime.migration.RemovedVersionCleaner;
 import io.davit.operator.runtime.migration.StorageVersionMigrator;
 import io.davit.operator.runtime.preview.Finding;
 import io.davit.operator.runtime.preview.PreviewReport;
-import io.davit.operator.runtime.reconcile.ObjectSettings;
-import io.davit.operator.runtime.reconcile.OperatorPreview;
+import io.davit.operator.runtime.reconcile.preview.OperatorPreview;
+import io.davit.operator.runtime.reconcile.startup.ObjectSettings;
+import io.davit.operator.runtime.reconcile.startup.OperatorFactory;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
@@ -53,7 +54,7 @@ record UpgradePreview(ClusterFactory clusterFactory) {
         OperatorProperties properties = clusterFactory.properties();
         ApiClient api = new ApiClient(client, clusterFactory.kubernetesJson(), properties.requestTimeout());
         String heading = "Operator " + plan.name();
-        try (OperatorPreview preview = OperatorPreview.of(
+        try (OperatorPreview preview = OperatorFactory.newPreview(
                 plan,
                 bean,
                 api,

@@ -2,7 +2,7 @@ package io.davit.operator.runtime.cluster;
 
 import io.davit.operator.controller.Controller;
 import io.davit.operator.plan.OperatorPlan;
-import io.davit.operator.runtime.reconcile.ObjectSettings;
+import io.davit.operator.runtime.reconcile.startup.ObjectSettings;
 import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.dependent.DependentResourceFactory;

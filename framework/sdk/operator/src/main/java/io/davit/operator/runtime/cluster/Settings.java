@@ -1,7 +1,7 @@
 package io.davit.operator.runtime.cluster;
 
 import io.davit.operator.runtime.leaderelection.LeaseTimes;
-import io.davit.operator.runtime.reconcile.rollout.Pacing;
+import io.davit.operator.runtime.reconcile.Pacing;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.davit.operator.runtime.cluster;
 
 import io.davit.operator.runtime.metrics.Gauges;
-import io.davit.operator.runtime.reconcile.RunningOperator;
+import io.davit.operator.runtime.reconcile.startup.RunningOperator;
 import io.davit.operator.runtime.sharding.Sharding;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.davit.operator.runtime.cluster;
 
 import io.davit.operator.cache.Key;
-import io.davit.operator.runtime.reconcile.RunningOperator;
-import io.davit.operator.runtime.reconcile.SharedRuntime;
+import io.davit.operator.runtime.reconcile.startup.RunningOperator;
+import io.davit.operator.runtime.reconcile.startup.SharedRuntime;
 import io.davit.operator.runtime.sharding.ShardedWork;
 import java.time.Duration;
 import java.util.List;

@@ -14,7 +14,7 @@ import io.davit.operator.runtime.informer.SelectedNamespaces;
 import io.davit.operator.runtime.informer.WatchScope;
 import io.davit.operator.runtime.metrics.ReconcileOutcome;
 import io.davit.operator.runtime.monitoring.ConditionPoller;
-import io.davit.operator.runtime.reconcile.SharedRuntime;
+import io.davit.operator.runtime.reconcile.startup.SharedRuntime;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.workqueue.ControllerLoop;

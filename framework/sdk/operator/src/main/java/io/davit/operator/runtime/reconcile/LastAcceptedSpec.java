@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** The last spec of a resource that passed the checks. It is only in memory while the operator cannot store it. */
-final class LastAcceptedSpec {
+public final class LastAcceptedSpec {
 
     private static final Logger LOG = LoggerFactory.getLogger(LastAcceptedSpec.class);
 
@@ -54,7 +54,7 @@ final class LastAcceptedSpec {
     private Retry retry = Retry.AT_ONCE;
 
     /** @param revisions null if the operator stores none */
-    LastAcceptedSpec(@Nullable SpecRevisions revisions) {
+    public LastAcceptedSpec(@Nullable SpecRevisions revisions) {
         this.revisions = revisions;
     }
 
@@ -98,7 +98,7 @@ final class LastAcceptedSpec {
     }
 
     /** Lets a deletion with {@code --cascade=orphan} end, even if an earlier release has stored the spec. */
-    Requeue release(HasMetadata deleted) {
+    public Requeue release(HasMetadata deleted) {
         try {
             if (revisions != null && deleted.hasFinalizer("orphan")) {
                 revisions.orphan(deleted);

@@ -11,7 +11,7 @@ import java.util.Map;
  *
  * @param tasks by method name
  */
-record MethodStates(
+public record MethodStates(
         ExternalState external,
         Map<String, TaskMethod> tasks,
         MemberMemory members,

@@ -40,11 +40,12 @@ public record ObjectSteps(
         return placements.home();
     }
 
-    Pruners pruners() {
+    public Pruners pruners() {
         return new Pruners(placements);
     }
 
-    StepOutcome run(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round, Membership membership)
+    public StepOutcome run(
+            Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round, Membership membership)
             throws Exception {
         return switch (arguments.step().role()) {
             case DESIRED -> runDesired(arguments, scope, owner, round, membership);
@@ -54,7 +55,7 @@ public record ObjectSteps(
     }
 
     /** @param annotate adds annotations to the resource, which later steps must see */
-    StepOutcome selectTarget(
+    public StepOutcome selectTarget(
             Arguments arguments, StepScope scope, HasMetadata owner, Consumer<Map<String, String>> annotate)
             throws Exception {
         return new TargetSelection(placements)
@@ -120,11 +121,11 @@ public record ObjectSteps(
         }
     }
 
-    Report adoptExisting(HasMetadata owner) {
+    public Report adoptExisting(HasMetadata owner) {
         return placements.adoptExisting(owner);
     }
 
-    List<?> previousResult(HasMetadata owner, Step step) {
+    public List<?> previousResult(HasMetadata owner, Step step) {
         return step.role() == Role.DESIRED ? placements.liveObjects(owner, step) : List.of();
     }
 

@@ -8,22 +8,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The informer caches of one operator. */
-record OperatorCaches(
+public record OperatorCaches(
         InformerCache<HasMetadata> resources, List<InformerCache<?>> others, OptionalKinds optionalKinds) {
 
     /** Returns the caches of the kinds that the cluster serves. */
-    Stream<InformerCache<?>> served() {
+    public Stream<InformerCache<?>> served() {
         return Stream.<InformerCache<?>>concat(Stream.of(resources), others.stream())
                 .filter(cache -> !optionalKinds.isMissing(cache.scope().kind()));
     }
 
     /** Finds the kinds that the cluster serves, and returns their caches. */
-    List<InformerCache<?>> discover() {
+    public List<InformerCache<?>> discover() {
         optionalKinds.discoverMissing();
         return served().toList();
     }
 
-    boolean isForbidden(@Nullable String namespace) {
+    public boolean isForbidden(@Nullable String namespace) {
         return served().anyMatch(cache -> cache.isForbidden(namespace));
     }
 }

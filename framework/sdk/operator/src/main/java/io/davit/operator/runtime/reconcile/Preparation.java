@@ -26,7 +26,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What precedes the methods of a reconciliation: the stored state, the defaults, the checks and the finalizers. */
-record Preparation(
+public record Preparation(
         OperatorPlan plan, SpecChecks checks, Finalizer finalizer, BackgroundWork backgroundWork, Pruner pruner) {
 
     /**
@@ -73,7 +73,7 @@ record Preparation(
      * Loads the stored state, and puts back what {@code kubectl replace} has dropped. A resource for which nothing was
      * begun gets no finalizer here, because that would hold up its deletion, and make its cleanups due.
      */
-    void restoreFinalizers(CurrentResource resource, MethodStates states) {
+    public void restoreFinalizers(CurrentResource resource, MethodStates states) {
         states.external().load(resource.get());
         if (plan.needsFinalizer()
                 && !resource.get().isMarkedForDeletion()

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Decides whether a ready resource stays ready while methods wait for the first calls of a new process. Those methods repair
  * nothing meanwhile, so their objects must be there, and be ready.
  */
-final class PresumedReadiness {
+public final class PresumedReadiness {
     /** Only its call tells how many objects a method returns, so an earlier deletion goes unnoticed for this long at most. */
     private static final Duration LIMIT = Duration.ofMinutes(5);
 

@@ -50,7 +50,7 @@ import java.util.function.Supplier;
  * <p>The order of the writes is what makes a crash at any point safe. External calls and tasks are behind {@link Effects},
  * guarded members behind {@link Members}, and paced rollouts behind {@link UpdatePolicy}.
  */
-record Reconciliation(
+public record Reconciliation(
         OperatorPlan plan,
         Preparation preparation,
         ArgumentResolver resolver,
@@ -68,16 +68,16 @@ record Reconciliation(
      * @param mayDelayMessage whether the status is not written if only the message of {@code Ready} has changed
      * @param reportConflicts whether a conflict is reported as a failure instead of restarting the reconciliation
      */
-    record Occasion(Instant now, Reuse reuse, boolean mayDelayMessage, boolean reportConflicts) {}
+    public record Occasion(Instant now, Reuse reuse, boolean mayDelayMessage, boolean reportConflicts) {}
 
     /** @param updated the response to the status write, if there was one */
-    record Result(
+    public record Result(
             Optional<HasMetadata> updated,
             Map<String, String> observedArguments,
             Report report,
             boolean messageDelayed) {}
 
-    Result run(CurrentResource resource, MethodStates states, Occasion occasion) {
+    public Result run(CurrentResource resource, MethodStates states, Occasion occasion) {
         Members members = membersFactory.open(resource, states.members());
         Effects effects = effectsFactory.open(resource, states.external(), states.tasks(), occasion.now());
         return new Run(resource, states, occasion, effects, members).run();

@@ -25,7 +25,7 @@ import java.util.Optional;
  * Stores the last accepted spec of each resource in a ControllerRevision. Unlike an annotation, that cannot be forged by
  * those who can edit the resource, to get around admission.
  */
-record SpecRevisions(ApiClient api, OwnershipMetadata ownership) {
+public record SpecRevisions(ApiClient api, OwnershipMetadata ownership) {
 
     private static final Kind<ControllerRevision> KIND = Kind.of(ControllerRevision.class);
     private static final String CANONICAL = "canonical";

@@ -1,4 +1,4 @@
-/** The reconciliation of one resource: argument resolution, handling of results, and requeueing. */
+/** One reconciliation of a resource, which starts in {@code Reconciliation} and has its features in the subpackages. */
 @NullMarked
 package io.davit.operator.runtime.reconcile;
 

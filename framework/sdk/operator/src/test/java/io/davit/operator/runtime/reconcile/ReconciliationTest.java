@@ -17,6 +17,7 @@ import io.davit.operator.Reported;
 import io.davit.operator.Stalled;
 import io.davit.operator.Template;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.reconcile.queue.ReconcileResult;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Pod;

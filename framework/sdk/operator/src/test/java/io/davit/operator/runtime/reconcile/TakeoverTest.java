@@ -12,6 +12,9 @@ import io.davit.operator.RestartOnChange;
 import io.davit.operator.Template;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.preview.PreviewReport;
+import io.davit.operator.runtime.reconcile.preview.OperatorPreview;
+import io.davit.operator.runtime.reconcile.startup.ObjectSettings;
+import io.davit.operator.runtime.reconcile.startup.OperatorFactory;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -330,7 +333,7 @@ class TakeoverTest {
     private List<String> preview(String color) {
         namespace.patch(Site.class, "a", "metadata: {labels: null}");
         List<String> lines = new ArrayList<>();
-        try (OperatorPreview preview = OperatorPreview.of(
+        try (OperatorPreview preview = OperatorFactory.newPreview(
                 OperatorPlan.of(Sites.class),
                 new Sites(color),
                 namespace.newApiClient(),

@@ -8,7 +8,7 @@ import io.davit.operator.RbacRule;
 import io.davit.operator.plan.InvalidOperatorException;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
-import io.davit.operator.runtime.reconcile.rollout.Pacing;
+import io.davit.operator.runtime.reconcile.Pacing;
 import io.davit.test.fault.ExplorationBudget;
 import io.davit.test.lifecycle.Coverage;
 import io.davit.test.lifecycle.Explorer;

@@ -13,9 +13,10 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.preview.PreviewReport;
-import io.davit.operator.runtime.reconcile.ObjectSettings;
-import io.davit.operator.runtime.reconcile.OperatorPreview;
+import io.davit.operator.runtime.reconcile.preview.OperatorPreview;
 import io.davit.operator.runtime.reconcile.rollout.RolloutProgress;
+import io.davit.operator.runtime.reconcile.startup.ObjectSettings;
+import io.davit.operator.runtime.reconcile.startup.OperatorFactory;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.storage.Change;
 import io.davit.storage.Store;
@@ -538,7 +539,7 @@ class PacedRolloutTest {
         label("a", "last");
         ApiClient api = new ApiClient(CLUSTER.client, new KubernetesJson(), Duration.ofSeconds(30));
 
-        try (OperatorPreview preview = OperatorPreview.of(
+        try (OperatorPreview preview = OperatorFactory.newPreview(
                 OperatorPlan.of(Tenants.class),
                 new Tenants(GOOD),
                 api,

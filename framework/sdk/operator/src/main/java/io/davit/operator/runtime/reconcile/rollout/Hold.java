@@ -264,7 +264,7 @@ final class Hold {
         return !prunable.contains(name) || usedByPods.contains(name);
     }
 
-    /** See {@link io.davit.operator.runtime.reconcile.UpdatePolicy.Pass#qualify}. */
+    /** See {@link PacedPass#qualify}. */
     StepResult qualify(Step step, StepResult result) {
         if (result instanceof StepResult.Objects objects && heldMethods.contains(step)) {
             boolean interrupted = changes.holdsEdit(applied.inputs()) || applied.isUnfinished(step);

@@ -9,6 +9,7 @@ import io.davit.operator.runtime.informer.SelectedNamespaces;
 import io.davit.operator.runtime.informer.WatchScope;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.monitoring.RolloutMeters;
+import io.davit.operator.runtime.reconcile.Pacing;
 import io.davit.operator.runtime.reconcile.rollout.RolloutOrder.Standing;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Proof;

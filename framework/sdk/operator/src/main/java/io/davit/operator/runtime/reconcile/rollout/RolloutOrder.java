@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile.rollout;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.reconcile.Pacing;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Proof;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.rollout;
 
+import io.davit.operator.runtime.reconcile.Pacing;
 import io.davit.operator.runtime.reconcile.rollout.RolloutOrder.Standing;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Applied;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Held;

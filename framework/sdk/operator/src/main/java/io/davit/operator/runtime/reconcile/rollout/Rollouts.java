@@ -10,6 +10,7 @@ import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.apply.ConditionalPatch;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.ObjectSteps;
+import io.davit.operator.runtime.reconcile.Pacing;
 import io.davit.operator.runtime.reconcile.UpdatePolicy;
 import io.davit.operator.runtime.reconcile.dependent.DependentCaches;
 import io.davit.operator.runtime.reconcile.disruption.DisruptionSlots;

@@ -6,6 +6,7 @@ import io.davit.operator.BeforeDisruption;
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
 import io.davit.operator.Template;
+import io.davit.operator.runtime.reconcile.Pacing;
 import io.davit.operator.runtime.reconcile.Site;
 import io.davit.operator.runtime.reconcile.SteppedOperator;
 import io.davit.operator.runtime.reconcile.TestNamespace;

@@ -4,6 +4,7 @@ import static io.davit.operator.runtime.reconcile.rollout.RolloutState.RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.reconcile.Pacing;
 import io.davit.operator.runtime.reconcile.rollout.Participant.Stage;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Proof;

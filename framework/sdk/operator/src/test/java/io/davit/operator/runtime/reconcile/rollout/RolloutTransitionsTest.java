@@ -3,6 +3,7 @@ package io.davit.operator.runtime.reconcile.rollout;
 import static io.davit.operator.runtime.reconcile.rollout.RolloutState.RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.operator.runtime.reconcile.Pacing;
 import io.davit.operator.runtime.reconcile.rollout.RolloutOrder.Standing;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Applied;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Edit;

@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.queue;
 
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.reconcile.component.Component;
@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** The {@link ResourceState} of each of an operator's resources. */
-final class ResourceStates implements Component {
+public final class ResourceStates implements Component {
 
     private final Map<Key, ResourceState> statesByKey = new ConcurrentHashMap<>();
 

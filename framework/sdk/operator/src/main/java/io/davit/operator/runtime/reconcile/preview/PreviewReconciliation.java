@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.preview;
 
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
@@ -6,6 +6,7 @@ import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.preview.Finding;
+import io.davit.operator.runtime.reconcile.ObjectSteps;
 import io.davit.operator.runtime.reconcile.dependent.DesiredRound;
 import io.davit.operator.runtime.reconcile.disruption.MemberMemory;
 import io.davit.operator.runtime.reconcile.disruption.Membership;
@@ -41,7 +42,7 @@ import java.util.function.Consumer;
  * on one, and writes neither the status nor finalizers. Its methods return the errors and what remains unknown; the
  * operator's client records the writes.
  */
-record PreviewReconciliation(
+public record PreviewReconciliation(
         OperatorPlan plan,
         SpecChecks checks,
         ArgumentResolver resolver,

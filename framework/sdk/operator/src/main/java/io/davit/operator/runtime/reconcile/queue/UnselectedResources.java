@@ -1,7 +1,10 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.queue;
 
 import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.reconcile.MethodStates;
+import io.davit.operator.runtime.reconcile.ObjectSteps;
+import io.davit.operator.runtime.reconcile.Preparation;
 import io.davit.operator.runtime.reconcile.external.Effects;
 import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage.Cause;
@@ -17,7 +20,7 @@ import java.time.Instant;
 import java.util.List;
 
 /** Ends the work on the resources that exist but do not match the operator's selector. */
-record UnselectedResources(
+public record UnselectedResources(
         OperatorPlan plan,
         Preparation preparation,
         PlacementAnnotation placements,

@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.preview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +9,11 @@ import io.davit.operator.Operator;
 import io.davit.operator.Stalled;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.preview.PreviewReport;
+import io.davit.operator.runtime.reconcile.Site;
+import io.davit.operator.runtime.reconcile.SteppedOperator;
+import io.davit.operator.runtime.reconcile.TestNamespace;
+import io.davit.operator.runtime.reconcile.startup.ObjectSettings;
+import io.davit.operator.runtime.reconcile.startup.OperatorFactory;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -143,7 +148,7 @@ class OperatorPreviewTest {
 
     /** Returns the rollout order. */
     private List<String> preview(String namespaceSelector) {
-        try (OperatorPreview preview = OperatorPreview.of(
+        try (OperatorPreview preview = OperatorFactory.newPreview(
                 OperatorPlan.of(Sites.class),
                 new Sites("second"),
                 namespace.newApiClient(),

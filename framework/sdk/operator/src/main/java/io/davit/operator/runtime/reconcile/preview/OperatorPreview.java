@@ -1,26 +1,20 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.preview;
 
 import io.davit.operator.cache.Key;
-import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.event.CredentialRedactor;
-import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.runtime.informer.InformerFactory;
 import io.davit.operator.runtime.informer.SelectedNamespaces;
 import io.davit.operator.runtime.informer.WatchScope;
-import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
 import io.davit.operator.runtime.preview.DryRunWrites;
 import io.davit.operator.runtime.preview.Finding;
 import io.davit.operator.runtime.preview.PackagedCrdDefaulter;
 import io.davit.operator.runtime.preview.PreviewReport;
+import io.davit.operator.runtime.reconcile.OperatorCaches;
 import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
-import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
-import io.davit.operator.runtime.reconcile.step.MethodInvoker;
-import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -41,7 +35,7 @@ public final class OperatorPreview implements AutoCloseable {
     private final PreviewReconciliation reconciliation;
     private final List<Key> disrupted = new ArrayList<>();
 
-    OperatorPreview(
+    public OperatorPreview(
             ApiClient api,
             DryRunWrites dryRunWrites,
             PreviewedTargets targets,
@@ -58,39 +52,6 @@ public final class OperatorPreview implements AutoCloseable {
         this.caches = caches;
         this.unwatched = unwatched;
         this.reconciliation = reconciliation;
-    }
-
-    /** @param namespaces the namespaces to watch, or empty for all */
-    public static OperatorPreview of(
-            OperatorPlan plan,
-            Object bean,
-            ApiClient liveClient,
-            Set<String> namespaces,
-            String stateKeySecret,
-            ObjectSettings settings,
-            OperatorClock clock) {
-        DryRunWrites writes = new DryRunWrites(liveClient);
-        ApiClient api = liveClient.withWriteHandler(writes);
-        InformerFactory informers = new InformerFactory(api);
-        // The guard would reject any method with side effects.
-        MethodInvoker invoker = OperatorFactory.newInvoker(
-                plan,
-                bean,
-                api,
-                new LeaderCallGuard(() -> false),
-                ExternalCallInterceptor.NONE,
-                ObservationRegistry.NOOP);
-        return new OperatorFactory(
-                        plan,
-                        invoker,
-                        api,
-                        informers,
-                        namespaces,
-                        stateKeySecret,
-                        settings,
-                        new EventRecorder(api, clock),
-                        clock)
-                .newPreview(writes, informers, clock);
     }
 
     /** @param namespaceSelector selects the namespaces to preview, or is empty for all */

@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.queue;
 
 import static io.davit.operator.runtime.reconcile.TestObjects.resource;
 import static org.assertj.core.api.Assertions.assertThat;

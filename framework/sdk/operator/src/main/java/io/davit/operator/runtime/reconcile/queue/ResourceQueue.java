@@ -1,15 +1,19 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.queue;
 
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.explain.Explanation;
 import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.informer.SelectedNamespaces;
 import io.davit.operator.runtime.metrics.ReconcileOutcome;
+import io.davit.operator.runtime.reconcile.OperatorCaches;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
 import io.davit.operator.runtime.reconcile.reuse.ChangedDependent;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.runtime.sharding.LocalShards;
 import io.davit.operator.runtime.workqueue.ControllerLoop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
@@ -20,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +44,8 @@ public final class ResourceQueue {
     private final ResultReporter reporter;
     private final UnwatchedResources unwatched;
     private final TaskShutdown taskShutdown;
-    private final SharedRuntime shared;
+    private final Scope scope;
+    private final OperatorClock clock;
     private final ControllerLoop loop;
     private final Map<Key, Runnable> timers = new ConcurrentHashMap<>();
     private final Key scanKey;
@@ -50,7 +56,14 @@ public final class ResourceQueue {
     private final Set<Key> requeued = ConcurrentHashMap.newKeySet();
     private volatile boolean started;
 
-    ResourceQueue(
+    /**
+     * The resources for which this replica is responsible.
+     *
+     * @param namespaces the watched namespaces, or empty for all
+     */
+    public record Scope(Set<String> namespaces, SelectedNamespaces selectedNamespaces, LocalShards shards) {}
+
+    public ResourceQueue(
             String name,
             OperatorCaches caches,
             ResourceStates states,
@@ -58,7 +71,9 @@ public final class ResourceQueue {
             ResultReporter reporter,
             UnwatchedResources unwatched,
             TaskShutdown taskShutdown,
-            SharedRuntime shared) {
+            Scope scope,
+            OperatorClock clock,
+            Function<ControllerLoop.Handler, ControllerLoop> loopFactory) {
         this.name = name;
         this.caches = caches;
         this.resources = caches.resources();
@@ -67,8 +82,9 @@ public final class ResourceQueue {
         this.reporter = reporter;
         this.unwatched = unwatched;
         this.taskShutdown = taskShutdown;
-        this.shared = shared;
-        this.loop = shared.newControllerLoop(name, new Handler());
+        this.scope = scope;
+        this.clock = clock;
+        this.loop = loopFactory.apply(new Handler());
         this.scanKey = register(this::enqueueUnwatched);
     }
 
@@ -76,7 +92,7 @@ public final class ResourceQueue {
      * Returns a function that sets when an action runs, in place of any earlier time. The workers run it, so it waits like
      * a resource while this replica does not lead.
      */
-    Consumer<Instant> timer(Runnable action) {
+    public Consumer<Instant> timer(Runnable action) {
         Key key = register(action);
         return time -> loop.requeueAt(key, time);
     }
@@ -121,7 +137,7 @@ public final class ResourceQueue {
         try {
             Set<Key> cached = Set.copyOf(resources.keys()); // saves decoding each resource
             unwatched.forEachKey(key -> {
-                if (shared.shards().isActive(key)
+                if (scope.shards().isActive(key)
                         && !cached.contains(key)
                         && resources.get(key).isEmpty()) {
                     loop.addToBacklog(key);
@@ -135,9 +151,9 @@ public final class ResourceQueue {
     }
 
     /** Registers the queue's listeners, before the informers start. */
-    void subscribe() {
+    public void subscribe() {
         caches.served().forEach(cache -> cache.onAccessRestored(this::resume));
-        shared.selectedNamespaces().onChange(this::enqueueNamespace);
+        scope.selectedNamespaces().onChange(this::enqueueNamespace);
         resources.onEviction(resource -> discard(Key.of(resource)));
         resources.onChange(change -> {
             if (!started && reconciler.isOutdated(change.object())) {
@@ -147,19 +163,19 @@ public final class ResourceQueue {
     }
 
     /** Enqueues the existing resources. New and changed ones go first. */
-    void start() {
+    public void start() {
         started = true;
         addToBacklog(resources.keys().stream(), changedBeforeStart::contains);
         changedBeforeStart.clear();
         loop.resume();
     }
 
-    void enqueue(Key key, String reason) {
+    public void enqueue(Key key, String reason) {
         enqueue(key, reason, false);
     }
 
     /** @param dependent the object that has changed; null if it is not one of the resource's dependents */
-    void enqueueForObject(Key key, String reason, @Nullable ChangedDependent dependent) {
+    public void enqueueForObject(Key key, String reason, @Nullable ChangedDependent dependent) {
         enqueue(key, state -> state.recordObjectChange(reason, dependent));
     }
 
@@ -174,15 +190,15 @@ public final class ResourceQueue {
         }
     }
 
-    ResourceReconciler reconciler() {
+    public ResourceReconciler reconciler() {
         return reconciler;
     }
 
-    boolean isIdle() {
+    public boolean isIdle() {
         return loop.isIdle();
     }
 
-    void close() {
+    public void close() {
         started = false;
         loop.close();
     }
@@ -250,7 +266,7 @@ public final class ResourceQueue {
                         Kind.describe(result.resource()),
                         trigger,
                         start,
-                        Duration.between(start, shared.clock().now()),
+                        Duration.between(start, clock.now()),
                         result.observedArguments(),
                         report.actions(),
                         report.problems(),
@@ -260,7 +276,7 @@ public final class ResourceQueue {
     }
 
     private @Nullable Instant schedule(Key key, Requeue requeue) {
-        Instant next = requeue.dueAt(shared.clock().now(), requeue.backoff() ? loop.nextBackoff(key) : Duration.ZERO);
+        Instant next = requeue.dueAt(clock.now(), requeue.backoff() ? loop.nextBackoff(key) : Duration.ZERO);
         loop.requeueAt(key, next);
         return next;
     }
@@ -274,7 +290,7 @@ public final class ResourceQueue {
         /** An object that is missing from an unsynced or forbidden cache would be mistaken for a deleted one. */
         @Override
         public boolean isSuspended(Key key) {
-            return !started || (!shared.namespaces().isEmpty() && caches.isForbidden(key.namespace()));
+            return !started || (!scope.namespaces().isEmpty() && caches.isForbidden(key.namespace()));
         }
 
         @Override
@@ -291,16 +307,16 @@ public final class ResourceQueue {
         public void runIfAllowed(Key key, Runnable reconciliation) {
             if (timers.get(key) instanceof Runnable action) {
                 action.run();
-            } else if (!shared.selectedNamespaces().contains(key.namespace())) {
+            } else if (!scope.selectedNamespaces().contains(key.namespace())) {
                 release(key);
-            } else if (!shared.shards().runIfActive(key, () -> runThrottled(key, reconciliation))) {
+            } else if (!scope.shards().runIfActive(key, () -> runThrottled(key, reconciliation))) {
                 discard(key);
             }
         }
 
         private void runThrottled(Key key, Runnable reconciliation) {
             states.getOrCreate(key)
-                    .checkRateLimit(shared.clock().now())
+                    .checkRateLimit(clock.now())
                     .ifPresentOrElse(later -> loop.requeueAt(key, later), reconciliation);
         }
 
@@ -309,7 +325,7 @@ public final class ResourceQueue {
             Optional<String> event = states.getOrCreate(key).consumeEnqueueReason();
             String trigger =
                     event.orElse(requeued.remove(key) ? "a scheduled requeue was due" : "the operator started");
-            Instant start = shared.clock().now();
+            Instant start = clock.now();
             ReconcileResult result = reconciler.reconcile(key, start);
             switch (result) {
                 case ReconcileResult.Completed completed -> complete(key, completed, trigger, event.isEmpty(), start);

@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.queue;
 
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.event.EventRecorder;
@@ -18,15 +18,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Renders the result of a reconciliation as an explanation, a log line, Events and metrics. */
-record ResultReporter(
+public record ResultReporter(
         String operatorName,
         Explanations explanations,
         EventRecorder events,
         StatusWriter<HasMetadata> statusWriter,
         ResourceMeters meters)
         implements Component {
-    /** Users set the log level by this name. */
-    private static final Logger LOG = LoggerFactory.getLogger(RunningOperator.class);
+    /** Users set the log level by this name, so it does not follow the class. */
+    public static final String LOGGER_NAME = "io.davit.operator.runtime.reconcile.RunningOperator";
+
+    private static final Logger LOG = LoggerFactory.getLogger(LOGGER_NAME);
 
     /** @param polled whether only a timer caused the reconciliation, which is then no news unless it has another result */
     void report(HasMetadata resource, Explanation explanation, List<Problem> warnings, boolean polled) {

@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.queue;
 
 import io.davit.operator.runtime.metrics.ReconcileOutcome;
 import io.davit.operator.runtime.reconcile.step.Report;
@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 
 /** How the reconciliation of a key ended. */
-sealed interface ReconcileResult {
+public sealed interface ReconcileResult {
 
     default ReconcileOutcome outcome() {
         return switch (this) {

@@ -1,10 +1,11 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.queue;
 
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.runtime.apply.StaleObjectException;
+import io.davit.operator.runtime.reconcile.MethodStates;
 import io.davit.operator.runtime.reconcile.component.Component;
 import io.davit.operator.runtime.reconcile.external.Effects;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
@@ -20,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Stores the outcomes of the tasks that have ended after the workers stopped, so that the next process does not repeat them. */
-record TaskShutdown(
+public record TaskShutdown(
         ApiClient api,
         Kind<HasMetadata> kind,
         ResourceStates states,

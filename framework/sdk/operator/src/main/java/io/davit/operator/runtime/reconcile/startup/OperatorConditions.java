@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.startup;
 
 import io.davit.operator.runtime.api.StatusManagers;
 import io.davit.operator.runtime.reconcile.task.TaskCondition;

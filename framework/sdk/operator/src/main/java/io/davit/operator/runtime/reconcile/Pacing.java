@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.reconcile.rollout;
+package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.plan.OperatorPlan;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.queue;
 
 import io.davit.operator.cache.Key;
 import io.davit.operator.cache.ObjectChange;
@@ -19,9 +19,9 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Objects;
 
 /** Maps watch events to the resources to enqueue, with the reason. */
-record EventMapper(OwnershipMetadata metadata, Applier applier, EventRecorder events, ResourceQueue queue) {
+public record EventMapper(OwnershipMetadata metadata, Applier applier, EventRecorder events, ResourceQueue queue) {
 
-    void onResourceChange(ObjectChange<HasMetadata> change) {
+    public void onResourceChange(ObjectChange<HasMetadata> change) {
         if (change.after() == null) {
             events.forget(change.object());
         }
@@ -30,7 +30,7 @@ record EventMapper(OwnershipMetadata metadata, Applier applier, EventRecorder ev
         }
     }
 
-    void onDependentChange(ObjectChange<? extends HasMetadata> change, DependentCaches caches) {
+    public void onDependentChange(ObjectChange<? extends HasMetadata> change, DependentCaches caches) {
         if (change.after() == null) {
             applier.forget(change.object());
         }
@@ -44,7 +44,7 @@ record EventMapper(OwnershipMetadata metadata, Applier applier, EventRecorder ev
                         new ChangedDependent(caches, ObjectId.of(change.object()))));
     }
 
-    void onMemberPodChange(ObjectChange<Pod> change, InformerCache<StatefulSet> sets) {
+    public void onMemberPodChange(ObjectChange<Pod> change, InformerCache<StatefulSet> sets) {
         StatefulSetMembers.setOf(Key.of(change.object()))
                 .flatMap(sets::get)
                 .flatMap(metadata::findPrimaryKey)

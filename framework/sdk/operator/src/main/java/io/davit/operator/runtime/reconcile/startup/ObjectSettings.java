@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.startup;
 
 import io.davit.operator.CommonMetadata;
 import io.davit.operator.HomeCluster;

@@ -1,10 +1,11 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.startup;
 
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.explain.Explanations;
 import io.davit.operator.runtime.explain.ResourceReport;
 import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.reconcile.OperatorCaches;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.call.CallLimiter;
 import io.davit.operator.runtime.reconcile.component.Component;
@@ -13,6 +14,8 @@ import io.davit.operator.runtime.reconcile.placement.Placements;
 import io.davit.operator.runtime.reconcile.placement.TargetConnections;
 import io.davit.operator.runtime.reconcile.placement.TargetInventory;
 import io.davit.operator.runtime.reconcile.placement.TargetReads;
+import io.davit.operator.runtime.reconcile.queue.ResourceQueue;
+import io.davit.operator.runtime.reconcile.queue.ResultReporter;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
@@ -23,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /** The lifecycle of an annotated operator in one cluster. Its caches sync before the first reconciliation. */
 public final class RunningOperator implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(RunningOperator.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ResultReporter.LOGGER_NAME);
 
     private final OperatorPlan plan;
     private final OperatorCaches caches;

@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.queue;
 
 import io.davit.model.selector.LabelSelector;
 import io.davit.operator.cache.Key;
@@ -12,7 +12,9 @@ import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.event.CredentialRedactor;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
-import io.davit.operator.runtime.reconcile.ResourceState.ObjectChanges;
+import io.davit.operator.runtime.reconcile.MethodStates;
+import io.davit.operator.runtime.reconcile.ObjectSteps;
+import io.davit.operator.runtime.reconcile.Reconciliation;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.call.CallLimiter;
 import io.davit.operator.runtime.reconcile.component.Component;
@@ -20,6 +22,7 @@ import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage.Cause;
 import io.davit.operator.runtime.reconcile.finalization.Installation;
 import io.davit.operator.runtime.reconcile.finalization.SuspendedResources;
+import io.davit.operator.runtime.reconcile.queue.ResourceState.ObjectChanges;
 import io.davit.operator.runtime.reconcile.reuse.Reuse;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Report;
@@ -43,7 +46,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reconciles or finalizes the resource with a key, depending on whether it exists and matches the selector. */
-record ResourceReconciler(
+public record ResourceReconciler(
         OperatorPlan plan,
         ApiClient api,
         InformerCache<HasMetadata> resources,
@@ -73,7 +76,7 @@ record ResourceReconciler(
             new ReconcileResult.Postponed(Requeue.after(Duration.ofSeconds(1)));
     private static final ReconcileResult RETRY_WITH_BACKOFF = new ReconcileResult.Postponed(Requeue.WITH_BACKOFF);
 
-    ReconcileResult reconcile(Key key, Instant now) {
+    public ReconcileResult reconcile(Key key, Instant now) {
         if (states.getOrCreate(key).isExpired()) {
             limiter.withdraw(key);
             if (isCacheBehind(key)) {

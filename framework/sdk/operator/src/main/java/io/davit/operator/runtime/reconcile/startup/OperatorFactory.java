@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.startup;
 
 import io.davit.operator.Events;
 import io.davit.operator.plan.ExternalPlan;
@@ -23,6 +23,16 @@ import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
 import io.davit.operator.runtime.metrics.MethodTimer;
 import io.davit.operator.runtime.monitoring.ResourceMeters;
 import io.davit.operator.runtime.preview.DryRunWrites;
+import io.davit.operator.runtime.reconcile.LastAcceptedSpec;
+import io.davit.operator.runtime.reconcile.MethodStates;
+import io.davit.operator.runtime.reconcile.ObjectSteps;
+import io.davit.operator.runtime.reconcile.OperatorCaches;
+import io.davit.operator.runtime.reconcile.Pacing;
+import io.davit.operator.runtime.reconcile.Preparation;
+import io.davit.operator.runtime.reconcile.PresumedReadiness;
+import io.davit.operator.runtime.reconcile.Reconciliation;
+import io.davit.operator.runtime.reconcile.SpecRevisions;
+import io.davit.operator.runtime.reconcile.UpdatePolicy;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.call.BoundedCalls;
 import io.davit.operator.runtime.reconcile.call.CallLimiter;
@@ -66,7 +76,17 @@ import io.davit.operator.runtime.reconcile.placement.PlacementAnnotation;
 import io.davit.operator.runtime.reconcile.placement.Placements;
 import io.davit.operator.runtime.reconcile.placement.TargetConnections;
 import io.davit.operator.runtime.reconcile.placement.TargetRuntime;
-import io.davit.operator.runtime.reconcile.rollout.Pacing;
+import io.davit.operator.runtime.reconcile.preview.OperatorPreview;
+import io.davit.operator.runtime.reconcile.preview.PreviewReconciliation;
+import io.davit.operator.runtime.reconcile.preview.PreviewedTargets;
+import io.davit.operator.runtime.reconcile.queue.EventMapper;
+import io.davit.operator.runtime.reconcile.queue.ResourceQueue;
+import io.davit.operator.runtime.reconcile.queue.ResourceReconciler;
+import io.davit.operator.runtime.reconcile.queue.ResourceStates;
+import io.davit.operator.runtime.reconcile.queue.ResultReporter;
+import io.davit.operator.runtime.reconcile.queue.StatusChanges;
+import io.davit.operator.runtime.reconcile.queue.TaskShutdown;
+import io.davit.operator.runtime.reconcile.queue.UnselectedResources;
 import io.davit.operator.runtime.reconcile.rollout.RolloutCoordinator;
 import io.davit.operator.runtime.reconcile.rollout.RolloutProgress;
 import io.davit.operator.runtime.reconcile.rollout.Rollouts;
@@ -82,6 +102,7 @@ import io.davit.operator.runtime.reconcile.task.TaskCondition;
 import io.davit.operator.runtime.reconcile.task.TaskCopies;
 import io.davit.operator.runtime.reconcile.task.TaskMethod;
 import io.davit.operator.runtime.reconcile.task.TaskTransitions;
+import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.davit.operator.runtime.state.StateCondition;
 import io.davit.operator.runtime.state.StateKeys;
@@ -109,7 +130,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Wires the parts of one operator. No part depends on this class, and none of them starts work when it is created. */
-final class OperatorFactory {
+public final class OperatorFactory {
     private final OperatorPlan plan;
     private final ExternalPlan externalPlan;
     private final ApiClient api;
@@ -308,7 +329,16 @@ final class OperatorFactory {
                 components,
                 readyMessageDelay);
         ResourceQueue queue = new ResourceQueue(
-                plan.name(), caches, states, reconciler, reporter, newUnwatchedResources(), taskShutdown, shared);
+                plan.name(),
+                caches,
+                states,
+                reconciler,
+                reporter,
+                newUnwatchedResources(),
+                taskShutdown,
+                new ResourceQueue.Scope(shared.namespaces(), shared.selectedNamespaces(), shared.shards()),
+                shared.clock(),
+                handler -> shared.newControllerLoop(plan.name(), handler));
         updatePolicy.connect(queue::timer, queue::enqueue);
         subscribe(queue, shared.eventRecorder());
         podLooks.setEnqueueListener(queue::enqueue);
@@ -325,7 +355,40 @@ final class OperatorFactory {
                 components);
     }
 
-    OperatorPreview newPreview(DryRunWrites writes, InformerFactory informers, InstantSource clock) {
+    /** @param namespaces the namespaces to watch, or empty for all */
+    public static OperatorPreview newPreview(
+            OperatorPlan plan,
+            Object bean,
+            ApiClient liveClient,
+            Set<String> namespaces,
+            String stateKeySecret,
+            ObjectSettings settings,
+            OperatorClock clock) {
+        DryRunWrites writes = new DryRunWrites(liveClient);
+        ApiClient api = liveClient.withWriteHandler(writes);
+        InformerFactory informers = new InformerFactory(api);
+        // The guard would reject any method with side effects.
+        MethodInvoker invoker = newInvoker(
+                plan,
+                bean,
+                api,
+                new LeaderCallGuard(() -> false),
+                ExternalCallInterceptor.NONE,
+                ObservationRegistry.NOOP);
+        return new OperatorFactory(
+                        plan,
+                        invoker,
+                        api,
+                        informers,
+                        namespaces,
+                        stateKeySecret,
+                        settings,
+                        new EventRecorder(api, clock),
+                        clock)
+                .wirePreview(writes, informers, clock);
+    }
+
+    private OperatorPreview wirePreview(DryRunWrites writes, InformerFactory informers, InstantSource clock) {
         PreviewedTargets targets = new PreviewedTargets(
                 decorator -> newTargetConnections(() -> true, new WorkerPool(1, api.platform()), decorator, true),
                 api.platform());

@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.queue;
 
 import static io.davit.operator.runtime.reconcile.TestObjects.object;
 import static io.davit.operator.runtime.reconcile.TestObjects.resource;
@@ -14,6 +14,9 @@ import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.runtime.Item;
 import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.explain.Explanation;
+import io.davit.operator.runtime.reconcile.Site;
+import io.davit.operator.runtime.reconcile.SteppedOperator;
+import io.davit.operator.runtime.reconcile.TestNamespace;
 import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;

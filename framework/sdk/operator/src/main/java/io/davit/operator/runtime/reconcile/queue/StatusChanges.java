@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.queue;
 
 import io.davit.operator.cache.Key;
 import io.davit.operator.cache.ObjectChange;
@@ -21,20 +21,20 @@ import java.util.stream.Collectors;
  * forgotten task, and the first write of another manager, such as a restore. Later writes of that manager do not count,
  * so that two controllers cannot answer each other forever.
  */
-final class StatusChanges {
+public final class StatusChanges {
 
     private final String operatorName;
     private final StatusReader statusReader;
     private final BiConsumer<Key, String> enqueue;
     private final Map<Key, Set<String>> answeredManagers = new ConcurrentHashMap<>();
 
-    StatusChanges(String operatorName, StatusReader statusReader, BiConsumer<Key, String> enqueue) {
+    public StatusChanges(String operatorName, StatusReader statusReader, BiConsumer<Key, String> enqueue) {
         this.operatorName = operatorName;
         this.statusReader = statusReader;
         this.enqueue = enqueue;
     }
 
-    void onResourceChange(ObjectChange<HasMetadata> change) {
+    public void onResourceChange(ObjectChange<HasMetadata> change) {
         if (change.after() == null) {
             answeredManagers.remove(Key.of(change.object()));
         } else if (change.before() != null && needsReaction(change.before(), change.after())) {

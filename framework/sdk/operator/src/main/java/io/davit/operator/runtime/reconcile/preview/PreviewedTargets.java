@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.preview;
 
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.preview.DryRunWrites;
@@ -13,7 +13,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The connections of a preview to the operator's targets, which receive only dry runs. */
-final class PreviewedTargets implements AutoCloseable {
+public final class PreviewedTargets implements AutoCloseable {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -22,7 +22,8 @@ final class PreviewedTargets implements AutoCloseable {
     private final Platform platform;
 
     /** @param factory creates the connections with a decorator of their clients */
-    PreviewedTargets(Function<BiFunction<String, ApiClient, ApiClient>, TargetConnections> factory, Platform platform) {
+    public PreviewedTargets(
+            Function<BiFunction<String, ApiClient, ApiClient>, TargetConnections> factory, Platform platform) {
         this.platform = platform;
         this.connections = factory.apply((target, api) -> {
             DryRunWrites writes = new DryRunWrites(api);
@@ -31,7 +32,7 @@ final class PreviewedTargets implements AutoCloseable {
         });
     }
 
-    TargetConnections connections() {
+    public TargetConnections connections() {
         return connections;
     }
 

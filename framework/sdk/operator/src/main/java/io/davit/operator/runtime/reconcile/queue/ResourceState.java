@@ -1,6 +1,7 @@
-package io.davit.operator.runtime.reconcile;
+package io.davit.operator.runtime.reconcile.queue;
 
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.reconcile.MethodStates;
 import io.davit.operator.runtime.reconcile.reuse.ChangedDependent;
 import io.davit.operator.runtime.reconcile.reuse.LastResults;
 import java.time.Duration;
