@@ -1,5 +1,6 @@
 package io.davit.standalone;
 
+import io.davit.model.internal.SpringBootTests;
 import io.davit.standalone.chart.ApplicationAccount;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +19,6 @@ final class StandaloneDefaults implements EnvironmentPostProcessor {
     /** Set instead of {@link #ENABLED} in an upgrade preview, which is a client of the running application. */
     static final String PREVIEW = "davit.standalone.preview";
 
-    private static final String TEST_MARKER = "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
     private static final String DATA = "davit.server.data";
     private static final String POSTGRESQL = "davit.server.postgresql.enabled";
 
@@ -48,7 +48,7 @@ final class StandaloneDefaults implements EnvironmentPostProcessor {
                 overrides.putAll(
                         Map.of(POSTGRESQL, false, "davit.server.port", 0, "davit.server.address", "127.0.0.1"));
                 EXTERNAL_SERVER_PROPERTIES.forEach(name -> overrides.put("davit.server." + name, ""));
-            } else if (environment.getProperty(TEST_MARKER, Boolean.class, false)) {
+            } else if (environment.getProperty(SpringBootTests.MARKER_PROPERTY, Boolean.class, false)) {
                 defaults.put("davit.server.port", 0);
             } else {
                 defaults.putAll(fileLocations(environment));

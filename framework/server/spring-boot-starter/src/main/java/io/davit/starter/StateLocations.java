@@ -1,7 +1,7 @@
 package io.davit.starter;
 
+import io.davit.model.internal.SpringBootTests;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +29,6 @@ record StateLocations(
     static final String POSTGRESQL = "davit.server.postgresql.enabled";
 
     private static final Logger LOG = LoggerFactory.getLogger(StateLocations.class);
-    private static final String TEST_MARKER = "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
-    private static final List<String> TEST_PROPERTY_SOURCES =
-            List.of("Inlined Test Properties", "Dynamic Test Properties", "test", "commandLineArgs");
 
     enum Engine {
         MEMORY,
@@ -44,7 +41,7 @@ record StateLocations(
         if ("onRefresh".equalsIgnoreCase(environment.getProperty("spring.context.exit"))) {
             return new StateLocations(Engine.MEMORY, null, null);
         }
-        Predicate<String> applies = environment.getProperty(TEST_MARKER, Boolean.class, false)
+        Predicate<String> applies = environment.getProperty(SpringBootTests.MARKER_PROPERTY, Boolean.class, false)
                 ? property -> isSetByTest(property, environment)
                 : property -> true;
         Path data = environment.containsProperty(DATA) && applies.test(DATA)
@@ -62,7 +59,7 @@ record StateLocations(
 
     private static boolean isSetByTest(String property, ConfigurableEnvironment environment) {
         Binder test = new Binder(ConfigurationPropertySources.from(environment.getPropertySources().stream()
-                .filter(source -> TEST_PROPERTY_SOURCES.contains(source.getName()))
+                .filter(source -> SpringBootTests.isOwnPropertySource(source.getName()))
                 .toList()));
         boolean isSet = test.bind(property, String[].class).isBound();
         if (!isSet) {

@@ -1,5 +1,6 @@
 package io.davit.development;
 
+import io.davit.model.internal.SpringBootTests;
 import io.davit.operator.runtime.boot.TargetProperties;
 import io.fabric8.kubernetes.client.Config;
 import java.nio.file.Path;
@@ -28,10 +29,7 @@ import org.springframework.core.env.MapPropertySource;
  */
 @AutoConfiguration(beforeName = "io.davit.operator.runtime.boot.OperatorAutoConfiguration")
 @ConditionalOnProperty(prefix = "davit.development", name = "enabled", matchIfMissing = true)
-@ConditionalOnProperty(
-        name = "org.springframework.boot.test.context.SpringBootTestContextBootstrapper",
-        havingValue = "false",
-        matchIfMissing = true)
+@ConditionalOnProperty(name = SpringBootTests.MARKER_PROPERTY, havingValue = "false", matchIfMissing = true)
 @Conditional(OnNoClusterConfiguredCondition.class)
 @ConditionalOnMissingBean(Config.class)
 @EnableConfigurationProperties({DevelopmentProperties.class, TargetProperties.class})

@@ -1,7 +1,7 @@
 package io.davit.operator.runtime.boot;
 
+import io.davit.model.internal.SpringBootTests;
 import io.fabric8.kubernetes.client.Config;
-import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -23,14 +23,8 @@ public enum OperatorMode {
     /** A {@code @SpringBootTest} that selects no cluster: they do not run, and the client beans reject all requests. */
     ISOLATED_TEST;
 
-    private static final String TEST_MARKER_PROPERTY =
-            "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
     private static final String TEST_CONFIGURATION_ANNOTATION =
             "org.springframework.boot.test.context.TestConfiguration";
-
-    /** The property sources that only a test sets. Files and variables may be the developer's. */
-    private static final List<String> TEST_PROPERTY_SOURCE_NAMES =
-            List.of("Inlined Test Properties", "Dynamic Test Properties", "test", "davit-test");
 
     static OperatorMode of(
             OperatorProperties properties, ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
@@ -48,13 +42,13 @@ public enum OperatorMode {
     }
 
     static boolean isTest(ConfigurableEnvironment environment) {
-        return environment.getProperty(TEST_MARKER_PROPERTY, Boolean.class, false);
+        return environment.getProperty(SpringBootTests.MARKER_PROPERTY, Boolean.class, false);
     }
 
     /** Returns the properties that the test itself has set. */
     static Binder testProperties(ConfigurableEnvironment environment) {
         return new Binder(ConfigurationPropertySources.from(environment.getPropertySources().stream()
-                .filter(source -> TEST_PROPERTY_SOURCE_NAMES.contains(source.getName()))
+                .filter(source -> SpringBootTests.isOwnPropertySource(source.getName()))
                 .toList()));
     }
 

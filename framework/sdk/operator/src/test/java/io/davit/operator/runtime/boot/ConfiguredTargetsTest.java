@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -78,8 +80,9 @@ class ConfiguredTargetsTest {
         assertThat(source.targets(clients)).hasSize(1);
     }
 
-    @Test
-    void readsTheKubeconfigThatTheTestHasSet() throws IOException {
-        assertThat(targetFrom("Inlined Test Properties").configVersion().get()).isNotEmpty();
+    @ParameterizedTest
+    @ValueSource(strings = {"Inlined Test Properties", "commandLineArgs"})
+    void readsTheKubeconfigThatTheTestHasSet(String source) throws IOException {
+        assertThat(targetFrom(source).configVersion().get()).isNotEmpty();
     }
 }
