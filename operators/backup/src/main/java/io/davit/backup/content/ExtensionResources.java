@@ -1,7 +1,7 @@
 package io.davit.backup.content;
 
+import io.davit.model.internal.BuiltInGroups;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.Set;
 
 /**
  * Distinguishes custom resources and aggregated APIs, which can be unavailable while the API server is healthy, from
@@ -9,32 +9,12 @@ import java.util.Set;
  */
 public final class ExtensionResources {
 
-    private static final Set<String> BUILT_IN_GROUPS = Set.of(
-            "apps",
-            "batch",
-            "autoscaling",
-            "policy",
-            "admissionregistration.k8s.io",
-            "apiextensions.k8s.io",
-            "apiregistration.k8s.io",
-            "certificates.k8s.io",
-            "coordination.k8s.io",
-            "discovery.k8s.io",
-            "events.k8s.io",
-            "flowcontrol.apiserver.k8s.io",
-            "networking.k8s.io",
-            "node.k8s.io",
-            "rbac.authorization.k8s.io",
-            "resource.k8s.io",
-            "scheduling.k8s.io",
-            "storage.k8s.io");
-
     private ExtensionResources() {}
 
     /** @param resource such as {@code deployments.apps} */
     public static boolean isExtension(String resource) {
         int dot = resource.indexOf('.');
-        return dot >= 0 && !BUILT_IN_GROUPS.contains(resource.substring(dot + 1));
+        return dot >= 0 && !BuiltInGroups.contains(resource.substring(dot + 1));
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.davit.operator.runtime.apply;
 
-import io.davit.operator.plan.ApiGroups;
+import io.davit.operator.runtime.api.ApiGroups;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

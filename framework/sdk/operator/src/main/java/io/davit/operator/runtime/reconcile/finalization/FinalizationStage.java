@@ -1,7 +1,7 @@
 package io.davit.operator.runtime.reconcile.finalization;
 
-import io.davit.operator.plan.ApiGroups;
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.api.ApiGroups;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.davit.operator.runtime.reconcile.finalization;
 
 import io.davit.operator.cache.Key;
-import io.davit.operator.plan.ApiGroups;
 import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.ApiGroups;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.dependent.DependentCaches;
 import io.fabric8.kubernetes.client.KubernetesClientException;
