@@ -26,7 +26,7 @@
 
   <build>
     <plugins>
-      <!-- Await and FreePort, for the tests of other modules -->
+      <!-- Await, FreePort and TcpProxy, for the tests of other modules -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -1,6 +1,8 @@
 package io.davit.admission.application;
 
+import io.davit.model.internal.Loopback;
 import io.davit.port.FreePort;
+import io.davit.port.TcpProxy;
 import io.davit.webhook.Webhooks;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -11,12 +13,15 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -35,7 +40,8 @@ final class WebhookInstallation implements AutoCloseable {
     private final String namespace;
     private final String name;
     private final String serviceName;
-    private final TcpLoadBalancer balancer;
+    private final Set<Integer> backendPorts = new CopyOnWriteArraySet<>();
+    private final TcpProxy balancer;
     private final List<Replica> readyReplicas = new CopyOnWriteArrayList<>();
     private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
     private String checkInterval = "200ms";
@@ -66,7 +72,10 @@ final class WebhookInstallation implements AutoCloseable {
         this.namespace = namespace;
         this.name = name;
         this.serviceName = serviceName;
-        this.balancer = new TcpLoadBalancer(WEBHOOK_HOST.equals("localhost") ? InetAddress.getLoopbackAddress() : null);
+        this.balancer = TcpProxy.start(
+                WEBHOOK_HOST.equals("localhost") ? Loopback.ipv4(0) : new InetSocketAddress(0),
+                () -> List.copyOf(backendPorts),
+                client -> true);
         cluster.ensureNamespace(namespace);
         cluster.client().services().inNamespace(namespace).withName(serviceName).delete();
         cluster.createOrFail("""
@@ -111,7 +120,7 @@ final class WebhookInstallation implements AutoCloseable {
                 connected);
         AdmissionTestCluster.await("the port of " + pod, () -> isPortOpen(port));
         readyReplicas.add(replica);
-        balancer.addBackend(port);
+        backendPorts.add(port);
         publishEndpoints();
         return replica;
     }
@@ -155,7 +164,7 @@ final class WebhookInstallation implements AutoCloseable {
     /** As Kubernetes deletes a pod: it gets no new connections, and is told to stop. */
     void stop(Replica replica) {
         readyReplicas.remove(replica);
-        balancer.removeBackend(replica.port());
+        backendPorts.remove(replica.port());
         publishEndpoints();
         replica.context().close();
     }
@@ -164,16 +173,17 @@ final class WebhookInstallation implements AutoCloseable {
     void kill(Replica replica) {
         replica.connected().set(false);
         readyReplicas.remove(replica);
-        balancer.disconnect(replica.port());
+        isolate(replica);
     }
 
     /** As a network policy does: the replica runs, and the API server does not reach it. */
     void isolate(Replica replica) {
-        balancer.disconnect(replica.port());
+        backendPorts.remove(replica.port());
+        balancer.closeConnectionsTo(replica.port());
     }
 
     void reconnect(Replica replica) {
-        balancer.addBackend(replica.port());
+        backendPorts.add(replica.port());
     }
 
     /** Replicas learn of each other from it. Nobody connects to its addresses: the Service has an external name. */

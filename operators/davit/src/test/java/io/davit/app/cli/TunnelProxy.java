@@ -2,12 +2,13 @@ package io.davit.app.cli;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.davit.model.internal.Loopback;
+import io.davit.port.TcpProxy;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Base64;
+import java.util.List;
 
 /** An HTTP proxy that requires {@link #BASIC_CREDENTIALS}, and an open SOCKS5 proxy. Every tunnel leads to one local port. */
 final class TunnelProxy implements AutoCloseable {
@@ -16,40 +17,19 @@ final class TunnelProxy implements AutoCloseable {
 
     private static final int SOCKS_VERSION = 5;
 
-    private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
-    private final int targetPort;
+    private final TcpProxy proxy;
 
-    TunnelProxy(int targetPort) throws IOException {
-        this.targetPort = targetPort;
-        Thread.startVirtualThread(this::accept);
+    TunnelProxy(int targetPort) {
+        proxy = TcpProxy.start(Loopback.ipv4(0), () -> List.of(targetPort), TunnelProxy::handleHandshake);
     }
 
     String address() {
-        return "127.0.0.1:" + listener.getLocalPort();
+        return "127.0.0.1:" + proxy.port();
     }
 
-    private void accept() {
-        try {
-            while (true) {
-                Socket client = listener.accept();
-                Thread.startVirtualThread(() -> serve(client));
-            }
-        } catch (IOException _) {
-            // closed
-        }
-    }
-
-    private void serve(Socket client) {
-        try (client;
-                Socket server = new Socket(listener.getInetAddress(), targetPort)) {
-            DataInputStream in = new DataInputStream(client.getInputStream());
-            if (in.readByte() == SOCKS_VERSION ? handleSocksHandshake(in, client) : handleHttpConnect(in, client)) {
-                Thread.startVirtualThread(() -> relay(server, client));
-                relay(client, server);
-            }
-        } catch (IOException _) {
-            // the client reports it
-        }
+    private static boolean handleHandshake(Socket client) throws IOException {
+        DataInputStream in = new DataInputStream(client.getInputStream());
+        return in.readByte() == SOCKS_VERSION ? handleSocksHandshake(in, client) : handleHttpConnect(in, client);
     }
 
     private static boolean handleHttpConnect(DataInputStream in, Socket client) throws IOException {
@@ -74,16 +54,8 @@ final class TunnelProxy implements AutoCloseable {
         return true;
     }
 
-    private static void relay(Socket from, Socket to) {
-        try (to) {
-            from.getInputStream().transferTo(to.getOutputStream());
-        } catch (IOException _) {
-            // either side has closed
-        }
-    }
-
     @Override
-    public void close() throws IOException {
-        listener.close();
+    public void close() {
+        proxy.close();
     }
 }

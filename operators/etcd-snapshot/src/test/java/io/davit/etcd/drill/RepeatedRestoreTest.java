@@ -18,6 +18,7 @@ import io.davit.etcd.repository.RecoveryPointResolver;
 import io.davit.etcd.repository.RecoveryTarget;
 import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.port.FreePort;
+import io.davit.port.TcpProxy;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.blobstore.FileBlobStore;
@@ -26,7 +27,6 @@ import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.storage.etcd.LocalEtcd;
 import io.davit.storage.etcd.NeedsEtcd;
-import io.davit.storage.etcd.TcpProxy;
 import io.davit.storage.restore.RestoredRevisions;
 import java.io.IOException;
 import java.net.URI;
@@ -90,7 +90,7 @@ class RepeatedRestoreTest {
             .mapToObj(_ -> URI.create("http://127.0.0.1:" + FreePort.next()))
             .toList();
     private final List<TcpProxy> peerProxies =
-            peerUrls.stream().map(TcpProxy::start).toList();
+            peerUrls.stream().map(url -> TcpProxy.start(url.getPort())).toList();
     private final List<Recording> recordings = new ArrayList<>();
 
     /** The periods in which the operator could not observe the cluster. An outage of the store is not one. */
@@ -167,7 +167,7 @@ class RepeatedRestoreTest {
 
     private String initialCluster() {
         return IntStream.range(0, MEMBERS)
-                .mapToObj(i -> "m" + i + "=" + peerProxies.get(i).url())
+                .mapToObj(i -> "m" + i + "=" + peerProxies.get(i).url("http"))
                 .collect(Collectors.joining(","));
     }
 
@@ -184,7 +184,7 @@ class RepeatedRestoreTest {
                                 "--name=m" + i,
                                 "--listen-peer-urls=" + peerUrls.get(i),
                                 "--initial-advertise-peer-urls="
-                                        + peerProxies.get(i).url(),
+                                        + peerProxies.get(i).url("http"),
                                 "--initial-cluster=" + initialCluster(),
                                 "--pre-vote",
                                 "--heartbeat-interval=100",

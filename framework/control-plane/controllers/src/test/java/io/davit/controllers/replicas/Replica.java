@@ -3,6 +3,7 @@ package io.davit.controllers.replicas;
 import io.davit.controllers.accounts.ServiceAccountController;
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
+import io.davit.port.TcpProxy;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.io.File;
@@ -18,7 +19,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
 
 /** One replica: an annotated operator and a controller. */
-record Replica(Process process, PartitionableProxy proxy) {
+record Replica(Process process, TcpProxy proxy) {
 
     static final String LEASE_NAME = "lamps";
 
@@ -54,7 +55,7 @@ record Replica(Process process, PartitionableProxy proxy) {
         }
     }
 
-    static Replica start(String name, Path kubeconfig, PartitionableProxy proxy, Path log) throws IOException {
+    static Replica start(String name, Path kubeconfig, TcpProxy proxy, Path log) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.await.Await;
 import io.davit.generator.crd.CrdGenerator;
+import io.davit.port.TcpProxy;
 import io.davit.test.DavitExtension;
 import io.davit.test.RunningDavit;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -81,9 +82,9 @@ class ReplicasTest {
         replica(stopped).sendSignal("CONT");
 
         String cutOff = writeHistory.leaseHolder();
-        replica(cutOff).proxy().partition();
+        replica(cutOff).proxy().blockTraffic();
         awaitFailoverFrom(cutOff);
-        replica(cutOff).proxy().heal();
+        replica(cutOff).proxy().resetAndUnblockTraffic();
 
         Map<String, String> colours = loadGenerator.stop();
         Await.atMost(TIMEOUT)
@@ -110,7 +111,7 @@ class ReplicasTest {
     }
 
     private void startReplica(String name) throws IOException {
-        PartitionableProxy proxy = new PartitionableProxy(davit.url().getPort());
+        TcpProxy proxy = TcpProxy.start(davit.url().getPort());
         replicas.put(
                 name,
                 Replica.start(name, writeKubeconfig(name, proxy.port()), proxy, directory.resolve(name + ".log")));

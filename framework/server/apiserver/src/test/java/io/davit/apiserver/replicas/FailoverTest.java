@@ -2,11 +2,13 @@ package io.davit.apiserver.replicas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.port.TcpProxy;
 import io.davit.storage.Store;
 import io.davit.storage.etcd.EtcdOptions;
 import io.davit.storage.etcd.EtcdStore;
 import io.davit.storage.etcd.LocalEtcd;
 import io.davit.storage.etcd.NeedsEtcd;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +19,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,12 +58,21 @@ class FailoverTest {
         }
     }
 
+    private static List<Integer> runningPorts(ServerCluster servers) {
+        return IntStream.range(0, SERVER_COUNT)
+                .boxed()
+                .flatMap(index -> Stream.ofNullable(servers.url(index)))
+                .map(URI::getPort)
+                .toList();
+    }
+
     private static void runFailoverScenario(ServerCluster servers, Store store) throws Exception {
         Queue<String> problems = new ConcurrentLinkedQueue<>();
-        try (TcpLoadBalancer balancer = new TcpLoadBalancer(SERVER_COUNT, servers::url);
+        try (TcpProxy balancer = TcpProxy.start(() -> runningPorts(servers));
                 RecordedHistory history = new RecordedHistory(store, "/registry/configmaps/default/");
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            TrafficGenerator traffic = new TrafficGenerator(balancer.url(), servers.client(), history, problems::add);
+            TrafficGenerator traffic =
+                    new TrafficGenerator(balancer.url("https"), servers.client(), history, problems::add);
             List<Future<?>> watchers = new ArrayList<>();
             for (int i = 0; i < WATCHER_COUNT; i++) {
                 watchers.add(threads.submit(traffic::runWatcher));

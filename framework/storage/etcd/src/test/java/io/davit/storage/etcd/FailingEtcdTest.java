@@ -3,6 +3,7 @@ package io.davit.storage.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.port.TcpProxy;
 import io.davit.storage.Change;
 import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
@@ -77,8 +78,8 @@ class FailingEtcdTest {
     void failsWhenMissedRevisionsAreCompacted() throws Exception {
         try (LocalEtcd etcd = LocalEtcd.start(tempDir.resolve("etcd"));
                 RawEtcdClient otherClient = new RawEtcdClient(etcd.url());
-                TcpProxy relay = TcpProxy.start(etcd.url());
-                EtcdStore store = EtcdStore.open(EtcdOptions.at(relay.url()))) {
+                TcpProxy relay = TcpProxy.start(etcd.url().getPort());
+                EtcdStore store = EtcdStore.open(EtcdOptions.at(relay.url("http")))) {
             CompletableFuture<StoreException> lost = new CompletableFuture<>();
             store.whenLost(lost::complete);
             RecordingWatchListener watch = new RecordingWatchListener();
@@ -104,8 +105,8 @@ class FailingEtcdTest {
     void resumesWatchAfterDisconnects() {
         try (LocalEtcd etcd = LocalEtcd.start(tempDir.resolve("etcd"));
                 RawEtcdClient otherClient = new RawEtcdClient(etcd.url());
-                TcpProxy relay = TcpProxy.start(etcd.url());
-                EtcdStore store = EtcdStore.open(EtcdOptions.at(relay.url()))) {
+                TcpProxy relay = TcpProxy.start(etcd.url().getPort());
+                EtcdStore store = EtcdStore.open(EtcdOptions.at(relay.url("http")))) {
             RecordingWatchListener watch = new RecordingWatchListener();
             store.watch("", store.revision(), watch);
             List<Long> written = new ArrayList<>();

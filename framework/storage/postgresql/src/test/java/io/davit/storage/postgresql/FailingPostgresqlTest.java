@@ -4,15 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.await.Await;
+import io.davit.port.TcpProxy;
 import io.davit.storage.Outcome;
 import io.davit.storage.RecordingWatchListener;
 import io.davit.storage.StoreException;
 import io.davit.storage.UnavailableException;
 import io.davit.storage.UnknownOutcomeException;
 import io.davit.storage.etcd.RandomWorkload;
-import io.davit.storage.etcd.TcpProxy;
 import java.io.IOException;
-import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
@@ -50,8 +49,8 @@ class FailingPostgresqlTest {
     @Test
     void losesNoWritesThroughCrashesPartitionsAndThePromotionOfASynchronousStandby() throws Exception {
         try (LocalPostgresql standby = primary.baseBackup("--write-recovery-conf");
-                TcpProxy relay = relayTo(primary);
-                PostgresqlStore one = open(LocalPostgresql.url(relay.url().getPort(), standby.port()));
+                TcpProxy relay = TcpProxy.start(primary.port());
+                PostgresqlStore one = open(LocalPostgresql.url(relay.port(), standby.port()));
                 PostgresqlStore other = open(LocalPostgresql.url(primary.port(), standby.port()));
                 RandomWorkload workload = new RandomWorkload(one, other)) {
             for (int i = 0; i < 2; i++) {
@@ -119,8 +118,8 @@ class FailingPostgresqlTest {
 
     @Test
     void failsWhenMissedRevisionsAreCompacted() throws Exception {
-        try (TcpProxy relay = relayTo(primary);
-                PostgresqlStore store = open(LocalPostgresql.url(relay.url().getPort()));
+        try (TcpProxy relay = TcpProxy.start(primary.port());
+                PostgresqlStore store = open(LocalPostgresql.url(relay.port()));
                 PostgresqlStore other = open(primary.url())) {
             CompletableFuture<StoreException> loss = lossOf(store);
             relay.blockTraffic();
@@ -171,8 +170,8 @@ class FailingPostgresqlTest {
     @ValueSource(strings = {"disable", "require"})
     void abortsAWriteWhoseConnectionFallsSilent(String sslMode) throws Exception {
         primary.enableTls();
-        try (TcpProxy relay = relayTo(primary)) {
-            AtomicInteger port = new AtomicInteger(relay.url().getPort());
+        try (TcpProxy relay = TcpProxy.start(primary.port())) {
+            AtomicInteger port = new AtomicInteger(relay.port());
             ConnectionFactory connections = new ConnectionFactory() {
                 @Override
                 public JdbcUrl url() {
@@ -217,10 +216,6 @@ class FailingPostgresqlTest {
 
     private static long put(PostgresqlStore store, String key) {
         return ((Outcome.Committed) store.compareAndSet(key, 0, new byte[1])).revision();
-    }
-
-    private static TcpProxy relayTo(LocalPostgresql server) {
-        return TcpProxy.start(URI.create("tcp://127.0.0.1:" + server.port()));
     }
 
     private static PostgresqlStore open(String url) {

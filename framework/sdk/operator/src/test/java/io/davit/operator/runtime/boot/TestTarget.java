@@ -2,19 +2,15 @@ package io.davit.operator.runtime.boot;
 
 import io.davit.operator.Template;
 import io.davit.operator.runtime.TestServer;
+import io.davit.port.TcpProxy;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.List;
 
 /** An API server behind an address that can fail, hang, or lead to another server. */
 final class TestTarget implements AutoCloseable {
@@ -25,16 +21,16 @@ final class TestTarget implements AutoCloseable {
         HANGING
     }
 
-    private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Path kubeconfig;
     private volatile TestServer server = newServer();
     private volatile Mode mode = Mode.WORKING;
+    private final TcpProxy proxy = TcpProxy.start(() -> mode == Mode.CLOSING_CONNECTIONS
+            ? List.of()
+            : List.of(client().getMasterUrl().getPort()));
 
     TestTarget(Path kubeconfig) throws IOException {
         this.kubeconfig = kubeconfig;
         writeKubeconfig(server.config().getOauthToken());
-        Thread.startVirtualThread(this::accept);
     }
 
     private static TestServer newServer() {
@@ -46,12 +42,12 @@ final class TestTarget implements AutoCloseable {
     }
 
     void writeKubeconfig(String token) throws IOException {
-        Files.writeString(kubeconfig, kubeconfigFor(listener.getLocalPort(), token));
+        Files.writeString(kubeconfig, kubeconfigFor(proxy.port(), token));
     }
 
     /** @param user the fields of the kubeconfig's user, in YAML's flow style */
     void writeKubeconfigWithUser(String user) throws IOException {
-        Files.writeString(kubeconfig, kubeconfigWithUser(listener.getLocalPort(), user));
+        Files.writeString(kubeconfig, kubeconfigWithUser(proxy.port(), user));
     }
 
     static String kubeconfigFor(int port, String token) {
@@ -82,68 +78,23 @@ final class TestTarget implements AutoCloseable {
 
     void setMode(Mode other) {
         mode = other;
-        if (other != Mode.HANGING) {
-            closeConnections();
+        if (other == Mode.HANGING) {
+            proxy.blockTraffic();
+        } else {
+            proxy.resetAndUnblockTraffic();
         }
     }
 
     void replaceCluster() {
         TestServer former = server;
         server = newServer();
-        closeConnections();
+        proxy.closeConnectionsTo(former.client().getMasterUrl().getPort());
         former.close();
-    }
-
-    private void accept() {
-        while (!listener.isClosed()) {
-            try {
-                Socket client = listener.accept();
-                sockets.add(client);
-                if (mode == Mode.CLOSING_CONNECTIONS) {
-                    client.close();
-                } else {
-                    Socket upstream = new Socket(
-                            InetAddress.getLoopbackAddress(),
-                            client().getMasterUrl().getPort());
-                    sockets.add(upstream);
-                    Thread.startVirtualThread(() -> forward(client, upstream));
-                    Thread.startVirtualThread(() -> forward(upstream, client));
-                }
-            } catch (IOException e) {
-                closeConnections();
-            }
-        }
-    }
-
-    private void forward(Socket from, Socket to) {
-        byte[] buffer = new byte[16 << 10];
-        try (from;
-                to) {
-            to.setTcpNoDelay(true);
-            for (int count; (count = from.getInputStream().read(buffer)) >= 0; ) {
-                if (mode != Mode.HANGING) {
-                    to.getOutputStream().write(buffer, 0, count);
-                }
-            }
-        } catch (IOException e) {
-            sockets.remove(from);
-        }
-    }
-
-    private void closeConnections() {
-        for (Socket socket : sockets) {
-            try (socket) {
-                sockets.remove(socket);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 
     @Override
     public void close() throws IOException {
-        listener.close();
-        closeConnections();
+        proxy.close();
         server.close();
     }
 }
