@@ -45,6 +45,10 @@ sealed class HttpTestCluster implements TestCluster permits HttpTestTarget {
         this.waiter = new ClusterWaiter(testRun);
     }
 
+    TestRun testRun() {
+        return testRun;
+    }
+
     @Override
     public String namespace() {
         return namespace;
@@ -58,7 +62,7 @@ sealed class HttpTestCluster implements TestCluster permits HttpTestTarget {
     @Override
     public TestTarget inTarget(String name) {
         EmbeddedTarget target = testRun.operators().targets().require(name);
-        return new HttpTestTarget(testRun, target, target.namespaceFor(namespace));
+        return new HttpTestTarget(this, target, target.namespaceFor(namespace));
     }
 
     @Override

@@ -8,11 +8,12 @@ import java.util.Optional;
 /** The implementation of {@link TestTarget}. */
 final class HttpTestTarget extends HttpTestCluster implements TestTarget {
 
-    private final TestRun home;
+    private final HttpTestCluster home;
     private final EmbeddedTarget target;
 
-    HttpTestTarget(TestRun home, EmbeddedTarget target, String namespace) {
-        super(runIn(target, home), namespace, target::cluster);
+    /** @param home the view of the test's own cluster from which this one was obtained */
+    HttpTestTarget(HttpTestCluster home, EmbeddedTarget target, String namespace) {
+        super(runIn(target, home.testRun()), namespace, target::cluster);
         this.home = home;
         this.target = target;
     }
@@ -43,7 +44,7 @@ final class HttpTestTarget extends HttpTestCluster implements TestTarget {
 
     @Override
     public TestTarget inTarget(String name) {
-        throw new UnsupportedOperationException("a target has no targets; call inTarget on the test's own cluster");
+        return home.inTarget(name);
     }
 
     /** The operators reconcile no resources in a target, so a change there is only a request. */

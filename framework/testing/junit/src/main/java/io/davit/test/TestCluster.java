@@ -129,6 +129,7 @@ public interface TestCluster {
 
     /**
      * Returns a target of the operators. Its default namespace is the one that holds the objects of this one's resources.
+     * On a target, the call has the same result as on the cluster from which that target was obtained.
      *
      * @throws IllegalArgumentException if the test has no such {@linkplain OperatorTest#targets target}
      */

@@ -74,6 +74,13 @@ class TargetsTest {
     }
 
     @Test
+    void aTargetLeadsToTheTargetsOfItsCluster(TestCluster cluster) {
+        TestCluster elsewhereInKiel = cluster.inTarget("kiel").in("elsewhere");
+
+        assertThat(elsewhereInKiel.inTarget("kiel").namespace()).isEqualTo("port-" + cluster.namespace());
+    }
+
+    @Test
     void saysHowToAddATarget(TestCluster cluster) {
         assertThatThrownBy(() -> cluster.inTarget("oslo")).hasMessageContaining("@OperatorTest(targets = \"oslo\")");
     }
