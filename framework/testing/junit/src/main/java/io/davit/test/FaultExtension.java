@@ -99,7 +99,7 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
         public void beforeEach(ExtensionContext context) {
             try {
                 context.getStore(RUNS_NAMESPACE)
-                        .put(FaultRun.class, new FaultRun(application, exploration.createFaultPlan()));
+                        .put(FaultRun.class, FaultRun.start(application, exploration.createFaultPlan()));
             } catch (AssertionError | RuntimeException e) {
                 exploration.onStartFailure(e);
                 throw e;

@@ -43,40 +43,56 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private boolean keepProcessForReuse;
     private boolean finished;
 
+    private FaultRun(
+            ApplicationUnderFaults application,
+            FaultPlan faultPlan,
+            String namespace,
+            Ending initialState,
+            @Nullable OperatorProcess reusedProcess) {
+        this.application = application;
+        this.faultPlan = faultPlan;
+        this.namespace = namespace;
+        this.initialState = initialState;
+        this.currentProcess = reusedProcess;
+        this.processReused = reusedProcess != null;
+        this.testRun = application.createTestRun(this);
+        this.objectCache = new ObjectReadCache(SharedCluster.get(), testRun.objectAccess());
+        this.recorder = new RunRecorder(namespace, this::captureExternalState, this::onCrash, this::isReconciling);
+    }
+
     /**
      * Starts the application unless the previous run's process can be reused, and blocks until the operators are ready.
      */
-    FaultRun(ApplicationUnderFaults application, FaultPlan faultPlan) {
-        this.application = application;
-        this.faultPlan = faultPlan;
+    static FaultRun start(ApplicationUnderFaults application, FaultPlan faultPlan) {
         OperatorProcess reusedProcess = application.processPool().takeReusable();
-        this.currentProcess = reusedProcess;
-        this.processReused = reusedProcess != null;
-        this.namespace =
+        String namespace =
                 reusedProcess != null ? reusedProcess.namespace() : TestNamespace.nameFor(application.testClass());
-        this.testRun = application.createTestRun(this);
-        this.objectCache = new ObjectReadCache(SharedCluster.get(), testRun.objectAccess());
         application.initialState().restore();
-        this.initialState = captureExternalState();
-        this.recorder = new RunRecorder(namespace, this::captureExternalState, this::onCrash, this::isReconciling);
-        application.permissions().requestLog().addNamespace(namespace);
-        application.cluster().setDelegate(new HttpTestCluster(testRun, namespace));
+        FaultRun run =
+                new FaultRun(application, faultPlan, namespace, application.captureFakes(namespace), reusedProcess);
         try {
-            if (reusedProcess != null) {
-                reusedProcess.proxy().follow(faultPlan, recorder);
-            }
-            TestNamespace.create(namespace, testRun.objectAccess().client());
-            targets().createNamespacesFor(namespace);
-            if (reusedProcess == null) {
-                startProcess();
-            } else {
-                reusedProcess.restoreStateKeySecrets(testRun.objectAccess().client());
-            }
-            new ClusterWaiter(testRun).awaitIdle(1);
+            run.startOperators(reusedProcess);
         } catch (RuntimeException | AssertionError e) {
-            close();
+            run.close();
             throw e;
         }
+        return run;
+    }
+
+    private void startOperators(@Nullable OperatorProcess reusedProcess) {
+        application.permissions().requestLog().addNamespace(namespace);
+        application.cluster().setDelegate(new HttpTestCluster(testRun, namespace));
+        if (reusedProcess != null) {
+            reusedProcess.proxy().follow(faultPlan, recorder);
+        }
+        TestNamespace.create(namespace, testRun.objectAccess().client());
+        targets().createNamespacesFor(namespace);
+        if (reusedProcess == null) {
+            startProcess();
+        } else {
+            reusedProcess.restoreStateKeySecrets(testRun.objectAccess().client());
+        }
+        new ClusterWaiter(testRun).awaitIdle(1);
     }
 
     String namespace() {

@@ -19,7 +19,7 @@ public final class ListChunks {
     private final List<CachedObject> objects;
 
     /** The index of each chunk's first object, followed by the number of objects. */
-    private final List<Integer> starts = new ArrayList<>();
+    private final List<Integer> starts;
 
     private final long bytes;
     private final long largestChunkBytes;
@@ -27,14 +27,33 @@ public final class ListChunks {
     /** Null if the conversions of all objects would be too large to hold. */
     private final @Nullable ServedObjects rendered;
 
-    private ListChunks(ServedVersion servedVersion, List<CachedObject> objects) {
+    private ListChunks(
+            ServedVersion servedVersion,
+            List<CachedObject> objects,
+            List<Integer> starts,
+            long bytes,
+            long largestChunkBytes,
+            @Nullable ServedObjects rendered) {
         this.servedVersion = servedVersion;
         this.objects = objects;
+        this.starts = starts;
+        this.bytes = bytes;
+        this.largestChunkBytes = largestChunkBytes;
+        this.rendered = rendered;
+    }
+
+    /**
+     * Splits the objects, and converts them now if the result is small enough to hold.
+     *
+     * @throws io.davit.storage.StoreException if an object is unreadable, so that this is known before the response starts
+     */
+    public static ListChunks of(ServedVersion servedVersion, List<CachedObject> objects) {
+        objects.forEach(CachedObject::requireReadable);
+        List<Integer> starts = new ArrayList<>(List.of(0));
         long total = 0;
         long unconverted = 0;
         long filled = 0;
         long largest = 0;
-        starts.add(0);
         for (int i = 0; i < objects.size(); i++) {
             CachedObject object = objects.get(i);
             if (filled >= CHUNK_BYTES) {
@@ -47,15 +66,8 @@ public final class ListChunks {
             largest = Math.max(largest, filled);
         }
         starts.add(objects.size());
-        this.bytes = total;
-        this.largestChunkBytes = largest;
-        this.rendered = unconverted <= MAX_BUFFERED_BYTES ? servedVersion.render(objects) : null;
-    }
-
-    /** @throws io.davit.storage.StoreException if an object is unreadable, so that this is known before the response starts */
-    public static ListChunks of(ServedVersion servedVersion, List<CachedObject> objects) {
-        objects.forEach(CachedObject::requireReadable);
-        return new ListChunks(servedVersion, objects);
+        ServedObjects rendered = unconverted <= MAX_BUFFERED_BYTES ? servedVersion.render(objects) : null;
+        return new ListChunks(servedVersion, objects, starts, total, largest, rendered);
     }
 
     /** Returns the number of chunks. An empty list has one. */
