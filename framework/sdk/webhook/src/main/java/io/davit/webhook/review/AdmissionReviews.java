@@ -31,6 +31,8 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Handles {@code AdmissionReview} requests.
@@ -40,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  *     request and response</a>
  */
 public final class AdmissionReviews {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AdmissionReviews.class);
 
     private static final String API_VERSION = "admission.k8s.io/v1";
     private static final String REVIEW_KIND = "AdmissionReview";
@@ -127,7 +131,7 @@ public final class AdmissionReviews {
                 computePatch(webhook, update.stored()).forEach(missed::add);
             }
         } catch (RuntimeException | UnreadableObjectException e) {
-            // The update corrects the object.
+            logFailureForStoredObject(webhook, e);
         }
         return update.permittedOperations(
                 patch, missed, ImmutableFields.of(webhook.kind().type(), update.stored(), mapper));
@@ -237,6 +241,7 @@ public final class AdmissionReviews {
         try {
             return validate(webhook, stored, () -> new Admission<>(null, user, true), true);
         } catch (RuntimeException e) {
+            logFailureForStoredObject(webhook, e);
             return new Validation(List.of()); // no violation is known to be old
         }
     }
@@ -328,7 +333,20 @@ public final class AdmissionReviews {
             // The operator has run with the defaults, even if they were never stored.
             return webhook.settings().mandatory() ? applyDefaults(webhook, old) : old;
         } catch (RuntimeException e) {
+            logFailureForStoredObject(webhook, e);
             return old;
+        }
+    }
+
+    /** The review continues, because the update may be the one that corrects the object. */
+    private static void logFailureForStoredObject(AdmissionWebhook webhook, Exception failure) {
+        if (failure instanceof Stalled || failure instanceof Waiting || failure instanceof UnreadableObjectException) {
+            LOG.debug("The webhook {} does not accept the stored object: {}", webhook.name(), failure.getMessage());
+        } else {
+            LOG.warn(
+                    "The webhook {} failed for the stored object, and reviews only the update",
+                    webhook.name(),
+                    failure);
         }
     }
 

@@ -3,16 +3,26 @@ package io.davit.webhook.review;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.operator.Admission;
+import io.davit.operator.Check;
+import io.davit.operator.Operator;
+import io.davit.operator.Stalled;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.webhook.Boat;
 import io.davit.webhook.Boats;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 class AdmissionReviewsTest {
 
@@ -80,6 +90,36 @@ class AdmissionReviewsTest {
 
         assertThat(response.path("allowed").asBoolean()).isTrue();
         assertThat(response.at("/warnings/0").asText()).startsWith("existing violation: spec.");
+    }
+
+    /** Its check wrongly assumes that there is an old object. */
+    @Operator
+    static class CarelessBoats {
+        @Check
+        void name(Boat boat, Admission<Boat> admission) {
+            throw new Stalled("Taken", admission.old().orElseThrow().getSpec().name() + " is taken");
+        }
+    }
+
+    @Test
+    void logsACheckThatFailsForTheStoredObject() throws Exception {
+        AdmissionWebhook careless = AdmissionWebhook.of(
+                        Map.of(OperatorPlan.of(CarelessBoats.class), new CarelessBoats()), Map.of())
+                .getFirst();
+        byte[] review = reviewJson("joe", "{\"spec\":{\"name\":\"Ada\"}}", "{\"name\":\"Ada\"}");
+        Logger logger = (Logger) LoggerFactory.getLogger(AdmissionReviews.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        logger.addAppender(log);
+        try {
+            assertThat(reviews.check(careless, review).allowed()).isFalse();
+        } finally {
+            logger.detachAppender(log);
+        }
+
+        assertThat(log.list)
+                .extracting(event -> event.getThrowableProxy().getClassName())
+                .containsExactly(NoSuchElementException.class.getName());
     }
 
     @Test
