@@ -23,9 +23,10 @@ public final class Assembly implements AutoCloseable {
             DavitServerOptions options, List<Controller> selected, LeaderLeases leases, List<StaticToken> localTokens) {
         controllers = new RunningControllers(
                 CsrSigningController.withSigner(options.keyring().signer(), selected), leases, meters);
-        server = DavitServer.start(options.withTokens(Stream.of(controllers.tokens(), localTokens, options.tokens())
-                        .flatMap(List::stream)
-                        .toList())
+        Stream<StaticToken> ownTokens = Stream.concat(controllers.tokens().stream(), localTokens.stream())
+                .map(StaticToken::asInProcess);
+        server = DavitServer.start(options.withTokens(
+                        Stream.concat(ownTokens, options.tokens().stream()).toList())
                 .withHealthCheck(HealthCheck.ofReadiness(
                         "poststarthook/start-controllers", () -> startup.isDone() ? "" : "not finished")));
     }
