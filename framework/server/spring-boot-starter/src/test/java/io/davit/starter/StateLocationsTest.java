@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -23,6 +24,8 @@ class StateLocationsTest {
 
     private static final String IN_TEST =
             "org.springframework.boot.test.context.SpringBootTestContextBootstrapper=true";
+    private static final String NO_DATABASE = "the application has no database";
+    private static final String INVALID_URL = "ftp://127.0.0.1 is not a valid URL";
 
     @TempDir
     Path temp;
@@ -33,8 +36,8 @@ class StateLocationsTest {
 
     /** Neither database is configured well enough to be opened. */
     @ParameterizedTest
-    @ValueSource(strings = {"postgresql.enabled=true", "etcd.servers=ftp://127.0.0.1"})
-    void aTestIgnoresTheLocationsOfTheApplicationsConfiguration(String store) {
+    @CsvSource({"postgresql.enabled=true, " + NO_DATABASE, "etcd.servers=ftp://127.0.0.1, " + INVALID_URL})
+    void aTestIgnoresTheLocationsOfTheApplicationsConfiguration(String store, String failure) {
         String[] setting = store.split("=");
         ApplicationContextRunner configured = runner.withInitializer(context -> context.getEnvironment()
                 .getPropertySources()
@@ -52,7 +55,7 @@ class StateLocationsTest {
             assertThat(context.getBean(Store.class)).isInstanceOf(MemoryStore.class);
             assertThat(temp).isEmptyDirectory();
         });
-        configured.run(context -> assertThat(context).hasFailed());
+        assertFailsWith(configured, failure);
     }
 
     @Test
@@ -65,10 +68,13 @@ class StateLocationsTest {
                     assertThat(context.getBean(Store.class)).isInstanceOf(EmbeddedStore.class);
                     assertThat(temp.resolve("kubeconfig")).isRegularFile();
                 });
-        for (String store : List.of("postgresql.enabled=true", "etcd.servers[0]=ftp://127.0.0.1")) {
-            runner.withPropertyValues(IN_TEST, "davit.server." + store)
-                    .run(context -> assertThat(context).hasFailed());
-        }
+        assertFailsWith(runner.withPropertyValues(IN_TEST, "davit.server.postgresql.enabled=true"), NO_DATABASE);
+        assertFailsWith(
+                runner.withPropertyValues(IN_TEST, "davit.server.etcd.servers[0]=ftp://127.0.0.1"), INVALID_URL);
+    }
+
+    private static void assertFailsWith(ApplicationContextRunner application, String message) {
+        application.run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining(message));
     }
 
     @Test
