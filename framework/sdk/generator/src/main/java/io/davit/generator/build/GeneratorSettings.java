@@ -93,6 +93,7 @@ record GeneratorSettings(
                 loader,
                 Stream.concat(parsePaths(settings, "classes").stream(), parsePaths(settings, "sources").stream())
                         .toList());
+        boolean standaloneChart = Boolean.parseBoolean(settings.get("standaloneChart"));
         return new GeneratorSettings(
                 parsePaths(settings, "classes"),
                 parsePaths(settings, "libraries"),
@@ -113,7 +114,7 @@ record GeneratorSettings(
                 settings.containsKey("strictEmbeddedTypes")
                         ? Boolean.valueOf(settings.get("strictEmbeddedTypes"))
                         : null,
-                Boolean.parseBoolean(settings.get("standaloneChart")),
+                standaloneChart,
                 parsePath(settings, "reference"),
                 new Application(
                         name,
@@ -124,7 +125,8 @@ record GeneratorSettings(
                         probes && WebServerDetector.hasPrometheus(loader),
                         settings.containsKey("kubeVersion")
                                 ? KubeVersion.parse(settings.get("kubeVersion"))
-                                : KubeVersion.OLDEST_SUPPORTED));
+                                : KubeVersion.OLDEST_SUPPORTED,
+                        standaloneChart ? Application.Memory.STANDALONE : Application.Memory.OPERATOR));
     }
 
     /** Returns the directory for what the application reads at run time, if the CRDs are written to its class path. */

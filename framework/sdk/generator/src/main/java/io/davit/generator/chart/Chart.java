@@ -64,6 +64,8 @@ public final class Chart {
                 readResource("values.yaml")
                         .replace("${image}", Yaml.formatString(application.image()))
                         .replace("${guideUrl}", Yaml.formatString(guideUrl()))
+                        .replace("${memoryRequest}", application.memory().request())
+                        .replace("${memoryLimit}", application.memory().limit())
                         .replace("${probes}", String.valueOf(application.servesProbes()))
                         .replace("${metrics}", String.valueOf(application.servesMetrics())));
         files.put("files/rbac/aggregated.yaml", renderAggregatedRoles(crds));

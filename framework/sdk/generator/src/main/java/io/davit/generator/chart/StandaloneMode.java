@@ -48,13 +48,6 @@ public record StandaloneMode(boolean isDefault, Store store) {
                 "templates/NOTES.txt",
                 (name, text) ->
                         IF_ENABLED + Chart.readResource("standalone.notes.txt") + "{{- else -}}\n" + text + END);
-        if (isDefault) {
-            // The pod also holds an API server, its caches and perhaps its store.
-            chart.computeIfPresent(
-                    "values.yaml",
-                    (name, text) ->
-                            text.replace("memory: 512Mi", "memory: 1Gi").replace("memory: 256Mi", "memory: 512Mi"));
-        }
         ChartValues.appendValuesAndSchemas(
                 chart,
                 Chart.readResource("standalone.values.yaml")

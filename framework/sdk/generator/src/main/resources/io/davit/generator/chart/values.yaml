@@ -129,9 +129,9 @@ networkPolicy:
 resources:
   requests:
     cpu: 50m
-    memory: 256Mi
+    memory: ${memoryRequest}
   limits:
-    memory: 512Mi
+    memory: ${memoryLimit}
 
 podSecurityContext:
   runAsNonRoot: true

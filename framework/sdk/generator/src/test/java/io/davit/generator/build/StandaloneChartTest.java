@@ -3,6 +3,7 @@ package io.davit.generator.build;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.generator.chart.Chart;
 import io.davit.generator.chart.StandaloneMode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,16 @@ class StandaloneChartTest {
 
         assertThat(StandaloneChart.configuredStore(new ApplicationProperties(List.of(resources))))
                 .isEqualTo(store);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 512Mi, 1Gi", "false, 256Mi, 512Mi"})
+    void theModeNeedsMoreMemory(String standaloneChart, String request, String limit) {
+        GeneratorSettings settings = GeneratorSettings.of(
+                Map.of("standaloneChart", standaloneChart), getClass().getClassLoader());
+
+        assertThat(Chart.generate(settings.application(), List.of(), List.of()).get("values.yaml"))
+                .contains("    memory: " + request + "\n  limits:\n    memory: " + limit + "\n");
     }
 
     @Test
