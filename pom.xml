@@ -124,6 +124,7 @@
     <commonmark.version>0.33.0</commonmark.version>
     <archunit.version>1.5.1</archunit.version>
     <jimfs.version>1.3.2</jimfs.version>
+    <selenium.version>4.53.0</selenium.version>
     <rgxgen.version>3.1</rgxgen.version>
     <kube-api-test.version>7.6.1</kube-api-test.version>
 
@@ -150,6 +151,13 @@
         <groupId>io.davit</groupId>
         <artifactId>davit-bom</artifactId>
         <version>${project.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-bom</artifactId>
+        <version>${selenium.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -176,6 +176,11 @@
       <artifactId>davit-test</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-chrome-driver</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Only for its copy of axe-core, which checks the console's accessibility. -->
     <dependency>
       <groupId>com.deque.html.axe-core</groupId>

@@ -163,7 +163,7 @@ class ConsoleBenchmarkTest {
     /** The private memory of the tab's process is known on Linux only. */
     private static String describeMemoryUsage(Browser browser) throws IOException {
         long kilobytes = 0;
-        for (ProcessHandle process : browser.processes().toList()) {
+        for (ProcessHandle process : ProcessHandle.current().descendants().toList()) {
             Path directory = Path.of("/proc", Long.toString(process.pid()));
             if (Files.exists(directory)
                     && Files.readString(directory.resolve("cmdline")).contains("--type=renderer")) {

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.WebDriverException;
 
 /**
  * OpenID Connect login in Chromium against Spring Authorization Server, to the console of {@code davit up} and to {@code
@@ -232,7 +233,7 @@ class ConsoleLoginInBrowserTest {
     /** Waits across any number of redirects. */
     private static void awaitElement(String selector) {
         Await.atMost(Duration.ofMinutes(1))
-                .ignoreException(IllegalStateException.class)
+                .ignoreExceptionsInstanceOf(WebDriverException.class)
                 .until(() -> browser.executeScript("return !!document.querySelector(arguments[0])", selector)
                         .asBoolean());
     }
@@ -249,7 +250,7 @@ class ConsoleLoginInBrowserTest {
         browser.executeScript("window.previous = true");
         action.run();
         Await.atMost(Duration.ofMinutes(1))
-                .ignoreException(IllegalStateException.class)
+                .ignoreExceptionsInstanceOf(WebDriverException.class)
                 .until(() -> browser.executeScript("return !window.previous && document.readyState === 'complete'")
                         .asBoolean());
     }

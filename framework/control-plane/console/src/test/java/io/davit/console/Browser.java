@@ -4,45 +4,45 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.model.json.Json;
-import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebDriverException;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.logging.LogType;
+import org.openqa.selenium.os.ExecutableFinder;
+import org.openqa.selenium.remote.DriverCommand;
+import org.openqa.selenium.remote.RemoteExecuteMethod;
+import org.openqa.selenium.remote.http.ClientConfig;
 import tools.jackson.databind.JsonNode;
 
-/**
- * A headless Chromium, by the few commands of WebDriver that tests need. Selenium would be tens of megabytes more for each first build.
- *
- * @see <a href="https://www.w3.org/TR/webdriver2/">WebDriver</a>
- */
+/** A headless Chromium on the console. Both {@code chromium} and {@code chromedriver} must be on the PATH. */
 public final class Browser implements AutoCloseable {
 
-    public static final String ENTER = "\uE007";
-    public static final String CONTROL = "\uE009";
-    public static final String ESCAPE = "\uE00C";
+    public static final String ENTER = Keys.ENTER.toString();
+    public static final String CONTROL = Keys.CONTROL.toString();
+    public static final String ESCAPE = Keys.ESCAPE.toString();
 
-    private static final String WEB_ELEMENT_KEY = "element-6066-11e4-a52e-4f735466cecf";
-    private static final Pattern DRIVER_STARTED_PATTERN = Pattern.compile("started successfully on port (\\d+)");
     private static final Path SCREENSHOT_DIRECTORY = Path.of("target", "screenshots");
     private static final int TIMEOUT_MILLIS = 60_000;
+    private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(5);
     private static final int ATTEMPTS = 5;
 
     private static final List<String> CHROMIUM_FLAGS = List.of(
@@ -57,51 +57,45 @@ public final class Browser implements AutoCloseable {
             "--enable-precise-memory-info",
             "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Process driver;
-    private final String sessionUrl;
+    private final ChromeDriver driver;
 
-    public Browser() throws IOException {
-        driver = new ProcessBuilder("chromedriver", "--port=0")
-                .redirectErrorStream(true)
-                .start();
-        try {
-            String sessions = "http://127.0.0.1:" + readPort(driver.inputReader()) + "/session";
-            sessionUrl = sessions + "/"
-                    + send("POST", sessions, capabilities()).path("sessionId").asString();
-            resize(1360, 850, 1);
-        } catch (RuntimeException e) {
-            stopDriver();
-            throw e;
-        }
+    public Browser() {
+        // Selenium runs Selenium Manager, which downloads programs, only for a service without an executable.
+        ChromeDriverService service = new ChromeDriverService.Builder()
+                .usingDriverExecutable(findOnPath("chromedriver"))
+                .build();
+        driver = new ChromeDriver(
+                service, options(), ClientConfig.defaultConfig().readTimeout(SCRIPT_TIMEOUT.plusMinutes(1)));
+        resize(1360, 850, 1);
     }
 
-    private static Object capabilities() {
-        List<String> flags = new ArrayList<>(CHROMIUM_FLAGS);
+    private static ChromeOptions options() {
+        ChromeOptions options =
+                new ChromeOptions().setBinary(findOnPath("chromium")).addArguments(CHROMIUM_FLAGS);
         if (System.getProperty("user.name").equals("root")) {
-            flags.add("--no-sandbox");
+            options.addArguments("--no-sandbox");
         }
-        Map<String, Object> desired = Map.of(
-                "acceptInsecureCerts", true,
-                "timeouts", Map.of("script", 5 * TIMEOUT_MILLIS),
-                "goog:loggingPrefs", Map.of("browser", "SEVERE"),
-                "goog:chromeOptions", Map.of("binary", findChromium(), "args", flags));
-        return Map.of("capabilities", Map.of("alwaysMatch", desired));
+        options.setAcceptInsecureCerts(true).setScriptTimeout(SCRIPT_TIMEOUT);
+        options.setCapability(ChromeOptions.LOGGING_PREFS, Map.of(LogType.BROWSER, "SEVERE"));
+        return options;
     }
 
     public void open(String url) {
-        post("/url", Map.of("url", url));
+        driver.get(url);
     }
 
     /** The result of the body of a function, which may be a promise. */
     public JsonNode executeScript(String script, Object... arguments) {
-        return post("/execute/sync", Map.of("script", script, "args", List.of(arguments)));
+        return toTree(driver.executeScript(script, arguments));
     }
 
-    /** The value of an expression, as soon as it is truthy. */
-    public JsonNode awaitExpression(String expression, Object... arguments) {
-        JsonNode found = executeAcrossReloads("""
+    /** Waits until an expression is truthy. */
+    public void awaitExpression(String expression, Object... arguments) {
+        awaitValue(expression, arguments);
+    }
+
+    private Object awaitValue(String expression, Object... arguments) {
+        Object found = executeAcrossReloads("""
                 const end = Date.now() + %d;
                 return new Promise(function look(resolve) {
                   const value = %s;
@@ -109,7 +103,7 @@ public final class Browser implements AutoCloseable {
                   else setTimeout(() => look.call(this, resolve), 25);
                 }.bind(arguments));
                 """.formatted(TIMEOUT_MILLIS, expression), arguments);
-        if (found.isNull()) {
+        if (found == null) {
             saveScreenshot("failure");
             throw new AssertionError("waited in vain for " + expression + " of " + List.of(arguments)
                     + "; the page has:\n" + innerText("body") + "\n" + drainConsoleErrors());
@@ -118,11 +112,11 @@ public final class Browser implements AutoCloseable {
     }
 
     /** A script fails if its page is unloaded, as it is when another user signs in. */
-    private JsonNode executeAcrossReloads(String script, Object... arguments) {
+    private @Nullable Object executeAcrossReloads(String script, Object... arguments) {
         for (int tried = 1; ; tried++) {
             try {
-                return executeScript(script, arguments);
-            } catch (IllegalStateException e) {
+                return driver.executeScript(script, arguments);
+            } catch (WebDriverException e) {
                 if (tried == ATTEMPTS) {
                     throw e;
                 }
@@ -130,15 +124,17 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    /** Waits for a visible element that a selector matches and whose text has these words, and returns its id. */
-    public String awaitText(String selector, String expectedText) {
-        return awaitExpression(
-                        "[...document.querySelectorAll(this[0])].find(each => each.checkVisibility() && !each.disabled"
-                                + " && each.textContent.replace(/\\s+/g, ' ').includes(this[1]))",
-                        selector,
-                        expectedText)
-                .path(WEB_ELEMENT_KEY)
-                .asString();
+    /** Waits for a visible element that a selector matches and whose text has these words. */
+    public void awaitText(String selector, String expectedText) {
+        awaitElement(selector, expectedText);
+    }
+
+    private WebElement awaitElement(String selector, String expectedText) {
+        return (WebElement) awaitValue(
+                "[...document.querySelectorAll(this[0])].find(each => each.checkVisibility() && !each.disabled"
+                        + " && each.textContent.replace(/\\s+/g, ' ').includes(this[1]))",
+                selector,
+                expectedText);
     }
 
     public void awaitAbsent(String selector) {
@@ -154,9 +150,9 @@ public final class Browser implements AutoCloseable {
     public void click(String selector, String expectedText) {
         for (int tried = 1; ; tried++) {
             try {
-                post("/element/" + awaitText(selector, expectedText) + "/click", Map.of());
+                awaitElement(selector, expectedText).click();
                 return;
-            } catch (IllegalStateException e) {
+            } catch (WebDriverException e) {
                 if (tried == ATTEMPTS) {
                     throw e;
                 }
@@ -166,19 +162,19 @@ public final class Browser implements AutoCloseable {
 
     /** Presses keys, wherever the focus is. {@link #CONTROL} is held for the key after it. */
     public void press(String keys) {
-        List<Object> actions = new ArrayList<>();
+        Actions actions = new Actions(driver);
         boolean held = false;
         for (String key : keys.split("")) {
-            actions.add(Map.of("type", "keyDown", "value", key));
+            actions.keyDown(key);
             if (!key.equals(CONTROL)) {
-                actions.add(Map.of("type", "keyUp", "value", key));
+                actions.keyUp(key);
             }
             if (held) {
-                actions.add(Map.of("type", "keyUp", "value", CONTROL));
+                actions.keyUp(CONTROL);
             }
             held = key.equals(CONTROL);
         }
-        post("/actions", Map.of("actions", List.of(Map.of("type", "key", "id", "keys", "actions", actions))));
+        actions.perform();
     }
 
     /** Opens a view of the console, such as {@code list/pods?ns=shop}. */
@@ -222,12 +218,12 @@ public final class Browser implements AutoCloseable {
         for (int next = 0; next < addresses.size(); next++) {
             String address = addresses.get(next);
             executeScript("location.hash = '#/' + arguments[0]; lastResponse = Date.now()", address);
-            JsonNode view = awaitExpression("""
+            JsonNode view = toTree(awaitValue("""
                     !pending && Date.now() - lastResponse > 150 && !document.querySelector('main').textContent.includes('Loading…') && {
                       title: document.querySelector('h1').textContent,
                       problems: [...document.querySelectorAll('.problem')].map(each => each.textContent),
                       links: [...document.querySelectorAll('a')].map(each => each.hash.slice(2)),
-                    }""");
+                    }"""));
             if (!view.path("problems").isEmpty()
                     || view.path("title").asString().equals("Not found")) {
                 errors.add(address + " " + view.path("problems"));
@@ -274,8 +270,8 @@ public final class Browser implements AutoCloseable {
                 Map.of("width", width, "height", height, "deviceScaleFactor", zoom, "mobile", false));
     }
 
-    public JsonNode sendDevToolsCommand(String command, Map<String, ?> parameters) {
-        return post("/goog/cdp/execute", Map.of("cmd", command, "params", parameters));
+    public JsonNode sendDevToolsCommand(String command, Map<String, Object> parameters) {
+        return toTree(driver.executeCdpCommand(command, parameters));
     }
 
     /** Saves a picture in {@code target/screenshots}, and has axe check the page. */
@@ -300,8 +296,7 @@ public final class Browser implements AutoCloseable {
         try {
             Files.write(
                     Files.createDirectories(SCREENSHOT_DIRECTORY).resolve(name + ".png"),
-                    Base64.getDecoder()
-                            .decode(send("GET", sessionUrl + "/screenshot", "").asString()));
+                    driver.getScreenshotAs(OutputType.BYTES));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -309,71 +304,22 @@ public final class Browser implements AutoCloseable {
 
     /** Exceptions and violations of the content policy since the last call. Refused requests are not among them. */
     public List<String> drainConsoleErrors() {
-        return post("/se/log", Map.of("type", "browser")).values().stream()
+        // Selenium's LogEntry lacks the source.
+        Object entries =
+                new RemoteExecuteMethod(driver).execute(DriverCommand.GET_LOG, Map.of("type", LogType.BROWSER));
+        return toTree(entries).values().stream()
                 .filter(entry -> !entry.path("source").asString("").equals("network"))
                 .map(entry -> entry.path("message").asString())
                 .toList();
     }
 
-    public Stream<ProcessHandle> processes() {
-        return driver.descendants();
-    }
-
     @Override
     public void close() {
-        try {
-            send("DELETE", sessionUrl, "");
-        } finally {
-            stopDriver();
-        }
+        driver.quit();
     }
 
-    private void stopDriver() {
-        driver.descendants().forEach(ProcessHandle::destroy);
-        driver.destroy();
-        http.close();
-    }
-
-    private JsonNode post(String path, Object body) {
-        return send("POST", sessionUrl + path, body);
-    }
-
-    private JsonNode send(String method, String url, Object body) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(url))
-                .method(
-                        method,
-                        method.equals("POST")
-                                ? HttpRequest.BodyPublishers.ofByteArray(
-                                        Json.mapper().writeValueAsBytes(body))
-                                : HttpRequest.BodyPublishers.noBody())
-                .build();
-        HttpResponse<byte[]> response =
-                http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()).join();
-        JsonNode value = Json.parse(response.body()).path("value");
-        if (response.statusCode() != 200) {
-            throw new IllegalStateException(value.path("message").asString());
-        }
-        return value;
-    }
-
-    private static String readPort(BufferedReader reader) throws IOException {
-        for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-            Matcher started = DRIVER_STARTED_PATTERN.matcher(line);
-            if (started.find()) {
-                // a virtual thread would occupy its carrier while it reads a pipe
-                Thread.ofPlatform().daemon().start(() -> drain(reader));
-                return started.group(1);
-            }
-        }
-        throw new IllegalStateException("chromedriver has ended");
-    }
-
-    private static void drain(BufferedReader reader) {
-        try {
-            reader.transferTo(Writer.nullWriter());
-        } catch (IOException ended) {
-            // so has the driver
-        }
+    private static JsonNode toTree(@Nullable Object value) {
+        return Json.parse(Json.mapper().writeValueAsBytes(value));
     }
 
     private static String axeScript() {
@@ -384,12 +330,7 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    private static String findChromium() {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(directory -> Path.of(directory, "chromium"))
-                .filter(Files::isExecutable)
-                .map(Path::toString)
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("chromium is not on the PATH"));
+    private static File findOnPath(String program) {
+        return new File(Objects.requireNonNull(new ExecutableFinder().find(program), program + " is not on the PATH"));
     }
 }
