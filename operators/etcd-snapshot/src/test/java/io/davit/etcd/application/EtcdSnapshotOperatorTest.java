@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.davit.locations.retention.TakeoverLog;
 import io.davit.await.Await;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.etcd.EtcdMaintenance;
@@ -17,6 +16,7 @@ import io.davit.etcd.repository.EtcdSnapshotRepository;
 import io.davit.etcd.repository.RecoveryPointResolver;
 import io.davit.etcd.repository.RecoveryTarget;
 import io.davit.etcd.repository.SnapshotMetadata;
+import io.davit.locations.retention.TakeoverLog;
 import io.davit.operator.runtime.Operators;
 import io.davit.pki.CertificateDirectory;
 import io.davit.pki.HostNames;
