@@ -126,6 +126,22 @@ final class ObjectWriter {
         }
     }
 
+    /** Returns the outcome for an object that cannot be sent as a dry run, as when its namespace does not exist yet. */
+    Result predictCreation(PlannedAction planned) {
+        try {
+            // The PV of a PVC that is still terminating says nothing about its successor.
+            boolean newPvc =
+                    planned.targetPath().resource().equals(VolumeBinding.PVCS_RESOURCE) && planned.liveObject() == null;
+            String detail = newPvc
+                    ? volumeBinding.preparePvc(
+                            planned, objectPreparer.readMigrated(planned.entry()), buildCreateBody(planned))
+                    : "";
+            return Result.notRestored(planned, Outcome.Created, detail, false);
+        } catch (BackupException e) {
+            return Result.notRestored(planned, Outcome.Failed, Objects.toString(e.getMessage()), false);
+        }
+    }
+
     /** Rebinds a PVC, and reports the node ports of a Service that was not written. */
     private Result rebindPvcOrReportNodePorts(Result result) {
         PlannedAction planned = result.planned();

@@ -220,7 +220,7 @@ final class RestoreExecutor {
                     && !newNamespaces.contains(
                             String.valueOf(object.targetPath().namespace()));
             if (object.action() == Action.CREATE && (!isServed || object.liveObject() != null)) {
-                return Result.notRestored(object, Outcome.Created, "", false);
+                return objectWriter.predictCreation(object);
             }
             if (object.action() == Action.RECREATE) {
                 return Result.notRestored(object, Outcome.Recreated, object.detail(), false);

@@ -181,7 +181,10 @@ final class VolumeBinding {
                         cause,
                         other.map(", and the unclaimed PV %s may hold other data"::formatted)
                                 .orElse(""));
-        restoreProgress.warn(planned.targetPath(), detail);
+        restoreProgress.warn(
+                planned.targetPath(),
+                "%s. To accept any PV of its class, restore the PVC anew, and remove spec.volumeName with %s"
+                        .formatted(detail, advice.nameOf(Advice.Setting.PATCHES)));
         return detail;
     }
 

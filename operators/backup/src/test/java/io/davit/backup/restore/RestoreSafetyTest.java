@@ -184,6 +184,18 @@ class RestoreSafetyTest {
     }
 
     @Test
+    void dryRunIntoANewNamespaceReportsAPendingPvcAndTheWayOut() {
+        InMemoryRun run = backUpBoundPvc();
+        String dryRun = "dryRun: true, " + namespaceMappingYaml();
+
+        assertThat(restore(run, dryRun).warnings())
+                .singleElement(STRING)
+                .contains("stays pending", "remove spec.volumeName with patches");
+        String patch = ", patches: [{target: {kind: PersistentVolumeClaim}, patch: 'spec: {volumeName: null}'}]";
+        assertThat(restore(run, dryRun + patch).warnings()).isNullOrEmpty();
+    }
+
+    @Test
     void pvcInMappedNamespaceDoesNotBindToExistingPv() {
         InMemoryRun run = backUpBoundPvc();
         String path = "/api/v1/persistentvolumes/" + namespace;
