@@ -53,7 +53,8 @@ public final class KeyEncryptionKey {
     public static KeyEncryptionKey of(byte[] key) {
         if (key.length != KEY_LENGTH_BYTES) {
             throw new IllegalArgumentException("the key has " + key.length + " bytes, but must have " + KEY_LENGTH_BYTES
-                    + "; generate one with: openssl rand " + KEY_LENGTH_BYTES);
+                    + "; decode a saved key with base64 -d, or generate one for a new location with: openssl rand "
+                    + KEY_LENGTH_BYTES);
         }
         byte[] copy = key.clone();
         return new KeyEncryptionKey("key", new Wrapper() {
