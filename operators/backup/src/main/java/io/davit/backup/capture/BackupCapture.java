@@ -170,7 +170,7 @@ public final class BackupCapture {
         selector.coveredByDefault()
                 .forEach((dump, volume) -> RunWarnings.addToMetadata(
                         metadata,
-                        "the files of PVC %s are left out, because %s names no existing PVC, and so covers them: confirm that with claimNames: [%s], or back them up with claimNames: [none]"
+                        "the files of PVC %s are left out, because %s covers the PVC of its pod unless its claimNames has an existing one: confirm that with claimNames: [%s], or back them up with claimNames: [none]"
                                 .formatted(volume.qualifiedName(), dump, volume.name())));
         selector.ambiguousDumps()
                 .forEach(coverage -> MissingResources.addToMetadata(
