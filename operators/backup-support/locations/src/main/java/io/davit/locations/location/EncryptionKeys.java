@@ -156,8 +156,8 @@ final class EncryptionKeys {
                                 + " kubectl create secret generic %s -n %s --from-file=key=backup.key")
                         .formatted(DEFAULT_SECRET_NAME, namespace)
                 : ("The key in Secret %2$s/%1$s may have been generated in this cluster, and would be lost with it. Save it with"
-                                + " your passwords: kubectl get secret %1$s -n %2$s -o jsonpath='{.data.key}' | base64 -d > backup.key. Then"
-                                + " confirm that: kubectl annotate secret %1$s -n %2$s %3$s- %4$s=true")
+                                + " your passwords: (umask 077; kubectl get secret %1$s -n %2$s -o jsonpath='{.data.key}'"
+                                + " | base64 -d > generated.key). Then confirm that: kubectl annotate secret %1$s -n %2$s %3$s- %4$s=true")
                         .formatted(DEFAULT_SECRET_NAME, namespace, UNSAVED_ANNOTATION, SAVED_ANNOTATION);
         throw new Waiting("KeyRequired", message).retryAfter(KEY_POLL_INTERVAL);
     }
