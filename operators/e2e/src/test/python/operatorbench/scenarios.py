@@ -15,8 +15,6 @@ from .measurements import Rows
 from .process import Operator, Program
 
 DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"
-# The number of resources that change in one turn.
-BATCH = 50
 
 
 class Scenario:
@@ -25,11 +23,15 @@ class Scenario:
     KIND: ClassVar[str]
     SPEC: ClassVar[Json]
     STEPS: ClassVar[tuple[Callable[..., Rows], ...]]
+    ENVIRONMENT: ClassVar[dict[str, str]] = {}
+    PEERS: ClassVar[tuple[str, ...]] = ("go", "josdk")
 
     def __init__(self, cluster: Cluster, program: Program) -> None:
+        # The number of resources that change in one turn.
+        self.batch = 50
         self._cluster, self._stack, self._running = cluster, contextlib.ExitStack(), contextlib.ExitStack()
         self._provider = self._stack.enter_context(provider.serving())
-        self._program = program._replace(environment=program.environment | {"ACCOUNTS_URL": self._provider.url})
+        self._program = program._replace(environment=program.environment | self.ENVIRONMENT | {"ACCOUNTS_URL": self._provider.url})
         self._path = f"/apis/example.com/v1/namespaces/default/{self.KIND.lower()}s"
         self._ready = cluster.watch(self._path, ready_generation)
         self._names: list[str] = []
@@ -70,6 +72,7 @@ class Rollout(Scenario):
     # The Deployment's replicas, updated replicas and available replicas.
     PROGRESS = (3, 0, 3), (4, 1, 3), (4, 1, 4), (3, 1, 3), (4, 2, 3), (4, 2, 4), (4, 3, 3), (4, 3, 4), (3, 3, 3)
     PROGRESS_SECONDS = 0.4
+    PEERS: ClassVar[tuple[str, ...]] = ("go", "josdk-filtered", "josdk")
 
     def __init__(self, cluster: Cluster, program: Program) -> None:
         super().__init__(cluster, program)
@@ -78,7 +81,7 @@ class Rollout(Scenario):
 
     def roll_out(self) -> Rows:
         operator, turn = self._operator, next(self._turns)
-        names = self._names[turn * BATCH : (turn + 1) * BATCH] or self._names[:BATCH]
+        names = [self._names[(turn * self.batch + offset) % len(self._names)] for offset in range(min(self.batch, len(self._names)))]
         cpu, requests = operator.cpu_seconds(), len(self._cluster.requests())
         edit = {"spec": {"image": f"nginx:1.{turn}"}}
         generations = {name: self._cluster.patch(f"{self._path}/{name}", edit)["metadata"]["generation"] for name in names}
@@ -89,7 +92,7 @@ class Rollout(Scenario):
         yield "rollout, API requests", len(self._cluster.requests(requests)) / len(names)
         yield "rollout, RSS MiB", operator.memory_mib()
 
-    STEPS = (roll_out,) * 3
+    STEPS: ClassVar[tuple[Callable[..., Rows], ...]] = (roll_out,) * 3
 
     def _complete(self, names: list[str]) -> None:
         self._operator.wait_for(lambda: all(f"{name}/1" in self._applied for name in names))
@@ -109,6 +112,21 @@ class Rollout(Scenario):
         self._cluster.patch(f"{DEPLOYMENTS}/{name}/status", {"status": status})
 
 
+class RolloutWithReplicas(Rollout):
+    """The status also reports the Deployment's ready replicas, which change six times."""
+
+    ENVIRONMENT: ClassVar[dict[str, str]] = {"SPRING_PROFILES_ACTIVE": "replicas"}
+    PEERS = ("josdk-filtered", "josdk")
+
+
+class SlowRollout(Rollout):
+    """A minute passes between the first step and the last."""
+
+    PROGRESS_SECONDS = 7.5
+    PEERS = ("josdk",)
+    STEPS = (Rollout.roll_out,)
+
+
 class Selection(Scenario):
     """Each resource selects three pods by their labels, and reports how many are running. One pod starts or stops."""
 
@@ -124,7 +142,7 @@ class Selection(Scenario):
 
     def change_pods(self) -> Rows:
         cpu = self._operator.cpu_seconds()
-        latencies = [self._toggle(name) for name in self._names[:BATCH]]
+        latencies = [self._toggle(name) for name in self._names[: self.batch]]
         yield "pod to status, CPU ms", (self._operator.cpu_seconds() - cpu) * 1000 / len(latencies)
         yield "pod to status, median ms", statistics.median(latencies) * 1000
         yield "pod to status, RSS MiB", self._operator.memory_mib()
@@ -181,7 +199,13 @@ class ExternalCalls(Scenario):
         """These operators are never idle."""
 
 
-SCENARIOS: dict[str, type[Scenario]] = {"rollout": Rollout, "selection": Selection, "external": ExternalCalls}
+SCENARIOS: dict[str, type[Scenario]] = {
+    "rollout": Rollout,
+    "replicas": RolloutWithReplicas,
+    "slow-rollout": SlowRollout,
+    "selection": Selection,
+    "external": ExternalCalls,
+}
 
 
 def _for_each(names: list[str], action: Callable[[str], None]) -> None:

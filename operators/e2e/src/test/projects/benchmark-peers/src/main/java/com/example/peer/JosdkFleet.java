@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.client.CustomResource;
+import io.javaoperatorsdk.operator.api.config.informer.Informer;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -17,8 +18,10 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.Workflow;
 import io.javaoperatorsdk.operator.api.reconciler.dependent.Dependent;
+import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.filter.OnUpdateFilter;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.io.IOException;
 import java.net.URI;
@@ -27,29 +30,54 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** The operators of the fleet benchmark on java-operator-sdk. They compute readiness, and write a status only if it has changed. */
 public class JosdkFleet {
+    private static final boolean REPORTS_REPLICAS = "replicas".equals(System.getenv("SPRING_PROFILES_ACTIVE"));
+
     public static void main(String[] arguments) {
-        JosdkOperator.start(new Pages(), new Pools(), new Accounts());
+        JosdkOperator.start(System.getenv("UPDATE_FILTER") == null ? new Pages() : new FilteredPages(), new Pools(), new Accounts());
     }
 
     @Workflow(dependents = {@Dependent(type = Html.class), @Dependent(type = Server.class), @Dependent(type = Address.class)})
     public static class Pages implements Reconciler<WebPage> {
         @Override
         public UpdateControl<WebPage> reconcile(WebPage page, Context<WebPage> context) {
-            boolean ready = context.getSecondaryResource(Deployment.class).filter(Pages::isRolledOut).isPresent();
+            Optional<Deployment> server = context.getSecondaryResource(Deployment.class);
+            boolean ready = server.filter(Pages::isRolledOut).isPresent();
             return update(page, new WebPage(), new WebPage.Status("http://" + page.getMetadata().getName(),
+                    server.map(Pages::reportedReplicas).orElse(null),
                     page.getMetadata().getGeneration(), conditions(page, page.getStatus().conditions(), ready)));
         }
 
-        private static boolean isRolledOut(Deployment server) {
+        static Integer reportedReplicas(Deployment server) {
+            return REPORTS_REPLICAS && server.getStatus() != null ? server.getStatus().getReadyReplicas() : null;
+        }
+
+        static boolean isRolledOut(Deployment server) {
             DeploymentStatus status = server.getStatus();
             return status != null && server.getMetadata().getGeneration().equals(status.getObservedGeneration())
                     && Stream.of(status.getReplicas(), status.getUpdatedReplicas(), status.getAvailableReplicas())
                             .allMatch(server.getSpec().getReplicas()::equals);
+        }
+    }
+
+    @Workflow(dependents = {@Dependent(type = Html.class), @Dependent(type = FilteredServer.class), @Dependent(type = Address.class)})
+    public static class FilteredPages extends Pages {}
+
+    @KubernetesDependent(informer = @Informer(labelSelector = WebPage.PART, onUpdateFilter = RelevantUpdates.class))
+    public static class FilteredServer extends Server {}
+
+    /** Drops the updates of a Deployment that change neither its spec nor anything that the status reports. */
+    public static class RelevantUpdates implements OnUpdateFilter<Deployment> {
+        @Override
+        public boolean accept(Deployment after, Deployment before) {
+            return !after.getMetadata().getGeneration().equals(before.getMetadata().getGeneration())
+                    || Pages.isRolledOut(after) != Pages.isRolledOut(before)
+                    || !Objects.equals(Pages.reportedReplicas(after), Pages.reportedReplicas(before));
         }
     }
 

@@ -29,7 +29,7 @@ public class WebPage extends CustomResource<WebPage.Spec, WebPage.Status> implem
 
     /** The CRD's default is a status with an observedGeneration of -1. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Status(String url, Long observedGeneration, List<Condition> conditions) {}
+    public record Status(String url, Integer readyReplicas, Long observedGeneration, List<Condition> conditions) {}
 
     ConfigMap html() {
         return new ConfigMapBuilder().withMetadata(part("html")).addToData("index.html", getSpec().html()).build();
@@ -53,14 +53,14 @@ public class WebPage extends CustomResource<WebPage.Spec, WebPage.Status> implem
     WebPage statusPatch() {
         WebPage patch = new WebPage();
         patch.setMetadata(new ObjectMetaBuilder().withName(getMetadata().getName()).withNamespace(getMetadata().getNamespace()).build());
-        patch.setStatus(new Status("http://" + getMetadata().getName(), null, null));
+        patch.setStatus(new Status("http://" + getMetadata().getName(), null, null, null));
         return patch;
     }
 
     /** The status that a Davit operator writes. */
     WebPage statusPatchWithConditions() {
         WebPage patch = statusPatch();
-        patch.setStatus(new Status(patch.getStatus().url(), getMetadata().getGeneration(),
+        patch.setStatus(new Status(patch.getStatus().url(), null, getMetadata().getGeneration(),
                 List.of(condition("Ready", "False"), condition("Reconciling", "True"))));
         return patch;
     }

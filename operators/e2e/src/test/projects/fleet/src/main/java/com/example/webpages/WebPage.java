@@ -13,5 +13,5 @@ public class WebPage extends CustomResource<WebPage.Spec, WebPage.Status> implem
 
     public record Spec(@NotBlank String html, String image, int replicas) {}
 
-    public record Status(String url) {}
+    public record Status(String url, Integer readyReplicas) {}
 }
