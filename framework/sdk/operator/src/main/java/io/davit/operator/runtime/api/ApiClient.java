@@ -55,6 +55,7 @@ public final class ApiClient {
     private final KubernetesJson kubernetesJson;
     private final AppliedFields appliedFields;
     private final Reachability reachabilityProbe;
+    private final RecentObjects recentObjects;
     private final Map<CacheId, WriteResponseDecoder<?>> writeResponseDecoders;
     private final @Nullable String cacheFieldManager;
     private final Supplier<String> lastRewind;
@@ -69,7 +70,7 @@ public final class ApiClient {
     }
 
     public ApiClient(KubernetesClient client, KubernetesJson kubernetesJson, Duration timeout, Platform platform) {
-        this(client, kubernetesJson, timeout, platform, RequestSupervisor.NONE);
+        this(client, kubernetesJson, timeout, platform, RequestSupervisor.NONE, new RecentObjects(platform));
     }
 
     private ApiClient(
@@ -77,11 +78,13 @@ public final class ApiClient {
             KubernetesJson kubernetesJson,
             Duration timeout,
             Platform platform,
-            RequestSupervisor supervisor) {
+            RequestSupervisor supervisor,
+            RecentObjects recentObjects) {
         this(
                 new RequestSender(client, kubernetesJson.mapper(), timeout, supervisor),
                 kubernetesJson,
                 new Reachability(platform),
+                recentObjects,
                 new ConcurrentHashMap<>(),
                 null,
                 () -> "");
@@ -91,6 +94,7 @@ public final class ApiClient {
             RequestSender requestSender,
             KubernetesJson kubernetesJson,
             Reachability reachabilityProbe,
+            RecentObjects recentObjects,
             Map<CacheId, WriteResponseDecoder<?>> writeResponseDecoders,
             @Nullable String cacheFieldManager,
             Supplier<String> lastRewind) {
@@ -98,6 +102,7 @@ public final class ApiClient {
         this.kubernetesJson = kubernetesJson;
         this.appliedFields = new AppliedFields(kubernetesJson.mapper());
         this.reachabilityProbe = reachabilityProbe;
+        this.recentObjects = recentObjects;
         this.writeResponseDecoders = writeResponseDecoders;
         this.cacheFieldManager = cacheFieldManager;
         this.lastRewind = lastRewind;
@@ -109,14 +114,15 @@ public final class ApiClient {
                 requestSender.withClient(other),
                 kubernetesJson,
                 reachabilityProbe,
+                recentObjects,
                 writeResponseDecoders,
                 cacheFieldManager,
                 lastRewind);
     }
 
-    /** Returns a client for another cluster, which shares only the serialization and the platform with this one. */
+    /** Returns a client for another cluster, which shares only the serialization, the platform and a memory budget with this one. */
     public ApiClient forCluster(KubernetesClient client, Duration timeout, RequestSupervisor supervisor) {
-        return new ApiClient(client, kubernetesJson, timeout, platform(), supervisor);
+        return new ApiClient(client, kubernetesJson, timeout, platform(), supervisor, recentObjects);
     }
 
     public Duration requestTimeout() {
@@ -126,7 +132,13 @@ public final class ApiClient {
     /** Returns a copy for an API server that tells its {@link #lastRewind}. */
     public ApiClient withLastRewind(Supplier<String> source) {
         return new ApiClient(
-                requestSender, kubernetesJson, reachabilityProbe, writeResponseDecoders, cacheFieldManager, source);
+                requestSender,
+                kubernetesJson,
+                reachabilityProbe,
+                recentObjects,
+                writeResponseDecoders,
+                cacheFieldManager,
+                source);
     }
 
     /** Returns an ID that changes whenever the server's store may have gone back in time; empty if none is known. */
@@ -137,6 +149,10 @@ public final class ApiClient {
     /** Returns the platform on which the users of this client run. */
     public Platform platform() {
         return reachabilityProbe.platform();
+    }
+
+    public RecentObjects recentObjects() {
+        return recentObjects;
     }
 
     /** Returns the namespace of the pod or of the kubeconfig's context. */
@@ -150,6 +166,7 @@ public final class ApiClient {
                 requestSender.withWriteHandler(handler),
                 kubernetesJson,
                 reachabilityProbe,
+                recentObjects,
                 writeResponseDecoders,
                 cacheFieldManager,
                 lastRewind);
@@ -161,7 +178,13 @@ public final class ApiClient {
      */
     public ApiClient withCacheFieldManager(String manager) {
         return new ApiClient(
-                requestSender, kubernetesJson, reachabilityProbe, writeResponseDecoders, manager, lastRewind);
+                requestSender,
+                kubernetesJson,
+                reachabilityProbe,
+                recentObjects,
+                writeResponseDecoders,
+                manager,
+                lastRewind);
     }
 
     /** The mode of a server-side apply. */
@@ -449,11 +472,12 @@ public final class ApiClient {
         String query = "watch=true&allowWatchBookmarks=true&resourceVersion=%s&timeoutSeconds=%d"
                 .formatted(urlEncode(resourceVersion), timeout.toSeconds());
         requestSender.supervisor().beforeWatch();
+        WriteResponseDecoder<T> shared = writeResponseDecoder(type);
         return new WatchStream<>(
                 requestSender.openStream(withQuery(path, query), acceptHeader(type, ""), timeout),
                 kubernetesJson.mapper(),
                 type,
-                writeResponseDecoder(type));
+                shared == null ? null : new StatusEventDecoder<>(type, mapper(), recentObjects, shared::decode));
     }
 
     private static String acceptHeader(Class<?> type, String suffix) {

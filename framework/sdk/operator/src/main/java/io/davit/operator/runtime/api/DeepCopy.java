@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Copies cached objects, so that an operator method cannot modify the shared cache through its arguments. */
 public final class DeepCopy {
@@ -18,6 +19,11 @@ public final class DeepCopy {
         if (Unreadable.findMarker(object).isPresent()) {
             return object;
         }
+        Optional<T> plain = object.getMetadata() instanceof ObservedMeta ? PlainCopy.of(object) : Optional.empty();
+        return plain.orElseGet(() -> copyThroughJson(api, object));
+    }
+
+    private static <T extends HasMetadata> T copyThroughJson(ApiClient api, T object) {
         T copy;
         try {
             copy = api.copy(object, Kind.of(object).type());
@@ -25,11 +31,7 @@ public final class DeepCopy {
             return object;
         }
         if (object.getMetadata() instanceof ObservedMeta observed) {
-            ObservedMeta meta = ObservedMeta.of(copy);
-            meta.recordStatus(observed.conditions(), observed.observedGeneration());
-            meta.recordStatusManagers(observed.statusManagers());
-            meta.recordAppliedDigest(observed.appliedDigest());
-            meta.recordOtherAppliers(ObservedMeta.otherAppliersOf(object));
+            ObservedMeta.of(copy).copyBookkeepingOf(observed);
         }
         return copy;
     }

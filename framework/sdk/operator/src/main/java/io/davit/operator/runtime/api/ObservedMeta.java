@@ -50,6 +50,21 @@ public final class ObservedMeta extends ObjectMeta {
         return created;
     }
 
+    /** Returns a copy that shares the labels and the other collections. */
+    ObservedMeta shallowCopy() {
+        ObservedMeta copy = new ObservedMeta(this);
+        copy.copyBookkeepingOf(this);
+        return copy;
+    }
+
+    void copyBookkeepingOf(ObservedMeta source) {
+        appliedDigest = source.appliedDigest;
+        otherAppliers = source.otherAppliers;
+        statusManagers = source.statusManagers;
+        conditions = source.conditions;
+        observedGeneration = source.observedGeneration;
+    }
+
     /** Conditions of a status whose class has no field for them. */
     public List<Condition> conditions() {
         return conditions;

@@ -79,19 +79,20 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     private final LineReader lineReader;
     private final ObjectMapper json;
     private final Supplier<ObjectReader> objectReader;
-    private final @Nullable WriteResponseDecoder<T> writeResponseDecoder;
+    private final WriteResponseDecoder.@Nullable Decoder<T> cacheDecoder;
     private final ObjectDecoder<T> decoder;
     private boolean truncated;
 
+    /** @param cacheDecoder decodes the added and changed objects of a cache */
     WatchStream(
             InputStream source,
             ObjectMapper json,
             Class<T> kind,
-            @Nullable WriteResponseDecoder<T> writeResponseDecoder) {
+            WriteResponseDecoder.@Nullable Decoder<T> cacheDecoder) {
         this.source = source;
         this.lineReader = new LineReader(source);
         this.json = json;
-        this.writeResponseDecoder = writeResponseDecoder;
+        this.cacheDecoder = cacheDecoder;
         // Creating a reader introspects the class, which an idle watch never needs.
         this.objectReader =
                 SingletonSupplier.of(() -> UpdateEntrySkippingDeserializer.enableSkipping(json.readerFor(kind)));
@@ -127,17 +128,16 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     }
 
     private @Nullable Event<T> decode(byte[] line) {
-        try (JsonParser parser = json.createParser(line)) {
-            Event<T> ownWrite = writeResponseDecoder != null && writeResponseDecoder.expectsOwnWriteEvent()
-                    ? tryDecodeOwnWriteEvent(line, writeResponseDecoder)
-                    : null;
-            return ownWrite != null
-                    ? ownWrite
-                    : readEvent(
-                            parser,
-                            line,
-                            () -> ObjectDecoder.requireConverted(
-                                    objectReader.get().<T>readValue(parser)));
+        try {
+            if (cacheDecoder != null && tryDecodeUpsert(line, cacheDecoder) instanceof Event<T> upsert) {
+                return upsert;
+            }
+            try (JsonParser parser = json.createParser(line)) {
+                return readEvent(
+                        parser,
+                        line,
+                        () -> ObjectDecoder.requireConverted(objectReader.get().<T>readValue(parser)));
+            }
         } catch (IOException | RuntimeException | StackOverflowError first) {
             try (JsonParser parser = ObjectDecoder.newParser(line, line.length)) {
                 return readEvent(parser, line, () -> decoder.decodeNext(parser, line));
@@ -148,7 +148,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     }
 
     /** Finds the object without parsing the line. Returns null for any other type of event or format. */
-    private @Nullable Event<T> tryDecodeOwnWriteEvent(byte[] line, WriteResponseDecoder<T> shared) throws IOException {
+    private @Nullable Event<T> tryDecodeUpsert(byte[] line, WriteResponseDecoder.Decoder<T> shared) throws IOException {
         int end = line.length - EVENT_SUFFIX.length;
         for (byte[] prefix : EVENT_PREFIXES) {
             int start = prefix.length;

@@ -54,7 +54,7 @@ final class WriteResponseDecoder<T> {
     /** Keeps a reference to the array. The lock covers decoding, because both copies usually arrive together. */
     T decode(byte[] source, int offset, int length) throws IOException {
         int size = length > 0 && source[offset + length - 1] == '\n' ? length - 1 : length;
-        if (size > MAX_CACHED_BYTES) {
+        if (size > MAX_CACHED_BYTES || !expectsOwnWriteEvent()) {
             return decoder.decode(source, offset, size);
         }
         ByteBuffer json = ByteBuffer.wrap(source, offset, size);

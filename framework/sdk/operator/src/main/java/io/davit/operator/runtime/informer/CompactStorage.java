@@ -3,6 +3,7 @@ package io.davit.operator.runtime.informer;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.CachedJson;
 import io.davit.operator.runtime.api.ObservedMeta;
+import io.davit.operator.runtime.api.RecentObjects;
 import io.davit.operator.runtime.api.StatusManagers;
 import io.davit.operator.runtime.api.Unreadable;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -15,7 +16,8 @@ import java.util.function.Supplier;
 /**
  * Holds the objects of a large cache as compressed JSON, and decodes them on use. A decoded object is reused until
  * it is garbage collected, because a reconciliation reads each of its objects several times. A stronger reference would
- * promote it to the old generation, which only a full GC reclaims.
+ * promote it to the old generation, which only a full GC reclaims. Only an object that has just changed gets one, and is
+ * not compressed while it is among the {@link RecentObjects}.
  */
 final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
@@ -53,9 +55,23 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
         if (fieldManager.isEmpty() || shouldStoreUncompressed(object, cachedCount)) {
             return Optional.empty();
         }
-        byte[] source = new byte[json.remaining()];
-        json.get(json.position(), source);
-        return Optional.of(new DeferredEntry(compressor.compress(source)));
+        return Optional.of(new DeferredEntry(compressor.compress(copyOf(json))));
+    }
+
+    @Override
+    public Supplier<T> storeChanged(T object, ByteBuffer json, int cachedCount) {
+        if (shouldStoreUncompressed(object, cachedCount)) {
+            return () -> object;
+        }
+        RecentEntry entry = new RecentEntry(object, copyOf(json));
+        api.recentObjects().put(this, object.getMetadata().getUid(), entry, json.remaining());
+        return entry;
+    }
+
+    private static byte[] copyOf(ByteBuffer json) {
+        byte[] copy = new byte[json.remaining()];
+        json.get(json.position(), copy);
+        return copy;
     }
 
     private boolean shouldStoreUncompressed(T object, int cachedCount) {
@@ -71,6 +87,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
     @Override
     public void close() {
+        compressionDisabled = true; // recent objects are evicted later
         compressor.close();
     }
 
@@ -90,6 +107,28 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
         @Override
         public T get() {
             return delegate.get();
+        }
+    }
+
+    /** Holds an object and its JSON, and becomes an {@link Entry} when it is evicted. */
+    private final class RecentEntry implements Supplier<T>, RecentObjects.Item {
+        private volatile Supplier<T> delegate;
+        private byte[] json;
+
+        RecentEntry(T object, byte[] json) {
+            this.delegate = () -> object;
+            this.json = json;
+        }
+
+        @Override
+        public T get() {
+            return delegate.get();
+        }
+
+        @Override
+        public void evict() {
+            delegate = store(get(), ByteBuffer.wrap(json), MIN_OBJECTS_FOR_COMPRESSION);
+            json = new byte[0];
         }
     }
 

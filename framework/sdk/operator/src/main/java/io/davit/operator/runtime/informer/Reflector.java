@@ -475,7 +475,10 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
             object.getMetadata().setManagedFields(null); // indexes and listeners need no digest
         }
         T after = transform.apply(object);
-        if (indexer.putIf(after, deferred.orElseGet(() -> storage.store(after, json, indexer.size())), filter)) {
+        Supplier<T> stored = listed
+                ? deferred.orElseGet(() -> storage.store(after, json, indexer.size()))
+                : storage.storeChanged(after, json, indexer.size());
+        if (indexer.putIf(after, stored, filter)) {
             Optional<String> unreadable = Unreadable.findMarker(after).map(Unreadable::message);
             if (unreadable.isPresent()
                     && (before == null

@@ -19,6 +19,11 @@ interface Storage<T> {
      */
     Supplier<T> store(T object, ByteBuffer json, int cachedCount);
 
+    /** Like {@link #store}, for an object that a watch event has just reported. */
+    default Supplier<T> storeChanged(T object, ByteBuffer json, int cachedCount) {
+        return store(object, json, cachedCount);
+    }
+
     /**
      * Like {@link #store}, for a listed object whose managed fields need not be digested until it is first used.
      *
