@@ -35,6 +35,12 @@ public final class AdoptedDeployments {
         }
     }
 
+    /** Returns whether {@link #withoutAdoption} may still change the object. */
+    public boolean isPending(HasMetadata object) {
+        return object instanceof Deployment
+                && generationsByUid.containsKey(object.getMetadata().getUid());
+    }
+
     /** Returns the object with the generation before its adoption, until the controller has observed the new one. */
     public HasMetadata withoutAdoption(HasMetadata object) {
         if (!(object instanceof Deployment deployment)

@@ -31,7 +31,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param requestTimeout Timeout for requests to the API server.
  * @param shutdownTimeout Time to wait for running reconciliations on shutdown.
  * @param readyMessageDelay Time for which a status write is delayed if only the message of the Ready condition has
- *     changed because of another object. 0 disables the delay, as in tests.
+ *     changed because of another object. While a dependent keeps making progress, later messages wait up to six times
+ *     as long. 0 disables the delay, as in tests.
  * @param exitOnOutOfMemory Whether the process exits after an OutOfMemoryError. Enabled by default if the application
  *     has operators and is started by its main method, not by a test or a servlet container.
  * @param shrinkHeap Whether to request a full GC when the heap of the serial collector has grown, so that the JVM returns

@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reconciles an existing resource: prepares it, runs each method's step, disrupts at most one member, prunes undesired objects and writes the status.
@@ -66,9 +67,16 @@ public record Reconciliation(
 
     /**
      * @param mayDelayMessage whether the status is not written if only the message of {@code Ready} has changed
+     * @param lastProgress when a dependent that is not ready last changed its status, if that is known
      * @param reportConflicts whether a conflict is reported as a failure instead of restarting the reconciliation
      */
-    public record Occasion(Instant now, Reuse reuse, boolean mayDelayMessage, boolean reportConflicts) {}
+    public record Occasion(
+            Instant now,
+            Reuse reuse,
+            Resyncs resyncs,
+            boolean mayDelayMessage,
+            @Nullable Instant lastProgress,
+            boolean reportConflicts) {}
 
     /** @param updated the response to the status write, if there was one */
     public record Result(
@@ -192,7 +200,9 @@ public record Reconciliation(
                 Step step, StepScope scope, DesiredRound round, Observations observations) {
             return switch (step.role()) {
                 case RELATED, DERIVED, DESIRED, PARTIAL -> Optional.of(runObjectStep(step, scope, round));
-                case EXTERNAL -> Optional.of(runStep(step, scope, arguments -> effects.runExternal(arguments, scope)));
+                case EXTERNAL ->
+                    Optional.of(occasion.resyncs()
+                            .takeOver(step, runStep(step, scope, arguments -> effects.runExternal(arguments, scope))));
                 case REPORTED -> step.takesProblems() ? Optional.empty() : Optional.of(runReported(step, scope));
                 case TASK -> Optional.of(effects.runTask(step, scope, () -> members.findDisruption(step)));
                 case OBSERVED -> {
@@ -284,7 +294,10 @@ public record Reconciliation(
         }
 
         private Result explainAndWriteStatus(StepScope scope) {
-            return writeStatus(scope, found -> diagnosis.explain(found, scope, resource.get(), members.membership()));
+            return writeStatus(
+                    scope,
+                    found -> diagnosis.explain(
+                            found, scope, resource.get(), members.membership(), occasion.lastProgress()));
         }
 
         private Result writeStatus(StepScope scope, Function<Report, Diagnosis.Explained> explanation) {

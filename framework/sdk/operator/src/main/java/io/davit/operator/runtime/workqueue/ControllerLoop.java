@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +63,7 @@ public final class ControllerLoop implements AutoCloseable {
     private final OutcomeMeters outcomes;
     private final WorkQueue<Key> queue;
     private final RequeueTimer<Key> requeueTimer;
+    private final RequeueTimer<Key> coarseTimer;
     private final Set<Key> suspendedKeys = ConcurrentHashMap.newKeySet();
 
     public ControllerLoop(
@@ -79,10 +81,12 @@ public final class ControllerLoop implements AutoCloseable {
         this.meters = new QueueMeters(name, telemetry);
         this.outcomes = new OutcomeMeters(name, telemetry);
         this.queue = new WorkQueue<>(name, workers, meters, this::process);
-        this.requeueTimer = new RequeueTimer<>(clock, key -> {
+        Consumer<Key> requeue = key -> {
             handler.onRequeueDue(key);
             queue.add(key);
-        });
+        };
+        this.requeueTimer = new RequeueTimer<>(clock, requeue);
+        this.coarseTimer = new RequeueTimer<>(clock, true, requeue);
     }
 
     /** Enqueues the key ahead of the backlog. */
@@ -102,6 +106,14 @@ public final class ControllerLoop implements AutoCloseable {
         } else {
             requeueTimer.schedule(key, time);
         }
+    }
+
+    /**
+     * Requeues the key up to a second after the time, unless a reconciliation starts before. This timer is separate from
+     * that of the other methods, so a reconciliation that is finishing does not overwrite it.
+     */
+    public void requeueAround(Key key, Instant time) {
+        coarseTimer.schedule(key, time);
     }
 
     /** Requeues the key after a moment, without counting a failure. */
@@ -127,6 +139,7 @@ public final class ControllerLoop implements AutoCloseable {
     /** Discards the key's backoff and scheduled requeue. */
     public void forget(Key key) {
         requeueTimer.cancel(key);
+        coarseTimer.cancel(key);
         backoff.reset(key);
         suspendedKeys.remove(key);
     }
@@ -144,7 +157,7 @@ public final class ControllerLoop implements AutoCloseable {
 
     /** Returns whether no key is being reconciled, queued or due. */
     public boolean isIdle() {
-        return queue.isIdle() && !requeueTimer.hasDueKeys();
+        return queue.isIdle() && !requeueTimer.hasDueKeys() && !coarseTimer.hasDueKeys();
     }
 
     /** Counts retries that the controller schedules itself. */
@@ -157,6 +170,7 @@ public final class ControllerLoop implements AutoCloseable {
     @Override
     public void close() {
         requeueTimer.close();
+        coarseTimer.close();
         meters.close();
     }
 
@@ -189,6 +203,7 @@ public final class ControllerLoop implements AutoCloseable {
     }
 
     private ReconcileOutcome reconcile(Key key) {
+        coarseTimer.cancel(key); // before the handler reads anything
         try {
             return handler.reconcile(key);
         } catch (NotLeadingException e) {

@@ -18,6 +18,7 @@ public final class RequeueTimer<K> implements AutoCloseable {
     private static final Duration MAX_WAIT = Duration.ofHours(1);
 
     private final OperatorClock clock;
+    private final boolean coarse;
     private final Consumer<K> enqueueCallback;
     private final Map<K, Instant> dueTimeByKey = new HashMap<>();
     private final TreeMap<Instant, List<K>> keysByDueTime = new TreeMap<>();
@@ -26,6 +27,12 @@ public final class RequeueTimer<K> implements AutoCloseable {
     private boolean closed;
 
     public RequeueTimer(OperatorClock clock, Consumer<K> enqueueCallback) {
+        this(clock, false, enqueueCallback);
+    }
+
+    /** @param coarse whether to wake up only at whole seconds, so that the keys of one second share the cost of waking up */
+    RequeueTimer(OperatorClock clock, boolean coarse, Consumer<K> enqueueCallback) {
+        this.coarse = coarse;
         this.clock = clock;
         this.enqueueCallback = enqueueCallback;
         clock.onAdvance(enqueueDueTask);
@@ -87,7 +94,9 @@ public final class RequeueTimer<K> implements AutoCloseable {
             nextWakeUp.cancel(false);
         }
         if (!keysByDueTime.isEmpty() && !closed) {
-            Duration wait = Duration.between(clock.now(), keysByDueTime.firstKey());
+            Instant first = keysByDueTime.firstKey();
+            Instant wakeUp = coarse && first.getNano() > 0 ? Instant.ofEpochSecond(first.getEpochSecond() + 1) : first;
+            Duration wait = Duration.between(clock.now(), wakeUp);
             nextWakeUp = clock.platform()
                     .schedule("requeue", wait.compareTo(MAX_WAIT) < 0 ? wait : MAX_WAIT, enqueueDueTask);
         }

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -247,6 +248,61 @@ class StatusEventCostTest {
 
         callsAfter(() -> operator.advance(SteppedOperator.MESSAGE_DELAY));
         assertThat(writes).hasSize(2);
+    }
+
+    @Test
+    void progressStartsNoReconciliationButReadinessDoes() {
+        install(new Server());
+        callsAfter(() -> namespace.edit("a", "note: second"));
+        long before = reconciliationCount();
+
+        callsAfter(() -> setUpdated("a", 1));
+        callsAfter(() -> setUpdated("a", 2));
+        assertThat(reconciliationCount()).isEqualTo(before);
+
+        callsAfter(() -> namespace.setAvailable("a", true));
+        assertThat(namespace.condition("a", "Ready")).startsWith("True");
+        callsAfter(() -> operator.advance(Duration.ofMinutes(1)));
+        assertThat(reconciliationCount()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void failureAndDriftDuringRolloutAreHandledAtOnce() {
+        install(new Server());
+        callsAfter(() -> setUpdated("a", 1));
+
+        assertThat(callsAfter(() -> namespace.patch(Deployment.class, "a", "spec: {replicas: 7}")))
+                .contains("server");
+        callsAfter(
+                () -> namespace.patchStatus(
+                        Deployment.class,
+                        "a",
+                        "observedGeneration: 3, conditions: [{type: Progressing, status: 'False', reason: ProgressDeadlineExceeded}]"));
+
+        assertThat(namespace.condition("a", "Stalled")).startsWith("True DeploymentFailed");
+    }
+
+    @Test
+    void steadyProgressDelaysLaterMessagesAndTheLookAtPods() {
+        install(new Server());
+        List<String> requests = namespace.recordRequests("PATCH .*/sites/a/status.*|GET .*/pods.*");
+
+        for (int step = 0; step < 7; step++) {
+            int updated = step % 2 + 1;
+            callsAfter(() -> setUpdated("a", updated));
+            callsAfter(() -> operator.advance(SteppedOperator.MESSAGE_DELAY.minusSeconds(1)));
+        }
+        assertThat(requests).singleElement().asString().startsWith("PATCH");
+
+        callsAfter(() -> operator.advance(Duration.ofSeconds(7)));
+        assertThat(namespace.condition("a", "Ready")).endsWith("1 of 3 replicas are updated");
+        assertThat(requests).hasSize(3).anyMatch(request -> request.startsWith("GET"));
+    }
+
+    private long reconciliationCount() {
+        return Math.round(operator.meters().get("controller.runtime.reconcile").counters().stream()
+                .mapToDouble(Counter::count)
+                .sum());
     }
 
     private void install(Object bean) {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Completes the problems of a resource that is not ready, for someone who must repair it. */
 public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusReader statusReader) implements Component {
@@ -42,7 +43,8 @@ public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusReader sta
     }
 
     /** Returns the report with the causes first, followed by their remedy, and then by their consequences. */
-    public Explained explain(Report report, StepScope scope, HasMetadata stored, Membership membership) {
+    public Explained explain(
+            Report report, StepScope scope, HasMetadata stored, Membership membership, @Nullable Instant lastProgress) {
         if (!report.hasProblems()) {
             forget(Key.of(stored));
             return Explained.asItIs(report);
@@ -50,7 +52,7 @@ public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusReader sta
         Supplier<Instant> notReadySince =
                 () -> statusReader.notReadySince(stored).orElse(scope.now());
         PodCauses.Result found =
-                podCauses.find(scope, () -> findStartOfProblems(stored).orElse(scope.now()));
+                podCauses.find(scope, () -> findStartOfProblems(stored).orElse(scope.now()), lastProgress);
         List<Problem> problems = new ArrayList<>(report.problems());
         List<Problem> causes = new ArrayList<>();
         List<PodFault> faults = new ArrayList<>();

@@ -2,8 +2,11 @@ package io.davit.operator.runtime.reconcile.diagnosis;
 
 import io.davit.operator.runtime.reconcile.diagnosis.PodInspector.Finding;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,9 @@ record Inspection(
 
     private static final Duration MAX_INTERVAL = Duration.ofMinutes(5);
 
+    /** A pod that keeps crashing also changes the status of its workload. */
+    private static final Duration MAX_WAIT_FOR_PAUSE = Duration.ofMinutes(2);
+
     static Inspection begin(HasMetadata object, Instant since, Instant now) {
         Finding initial = now.isBefore(since.plus(MIN_INTERVAL)) ? Finding.NONE : new Finding.Unknown();
         return new Inspection(generationOf(object), since, null, "", new LatestFinding(initial));
@@ -32,7 +38,17 @@ record Inspection(
         return generation == generationOf(object);
     }
 
-    Instant dueAt(HasMetadata object) {
+    /** A workload without a known fault is left alone for a while if its resource's dependents keep making progress. */
+    Instant dueAt(HasMetadata object, @Nullable Instant lastProgress) {
+        Instant dueAt = dueAt(object);
+        if (lastProgress == null || object instanceof Pod || !finding.get().equals(Finding.NONE)) {
+            return dueAt;
+        }
+        Instant limit = Objects.requireNonNullElse(time, since).plus(MAX_WAIT_FOR_PAUSE);
+        return Collections.max(List.of(dueAt, Collections.min(List.of(lastProgress.plus(MIN_INTERVAL), limit))));
+    }
+
+    private Instant dueAt(HasMetadata object) {
         if (time == null) {
             return since.plus(MIN_INTERVAL);
         }

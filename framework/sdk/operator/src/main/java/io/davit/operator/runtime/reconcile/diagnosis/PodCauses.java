@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,7 +68,7 @@ public final class PodCauses {
      *
      * @param notReadySince when the resource stopped being ready, which a restart of the operator does not forget
      */
-    Result find(StepScope scope, Supplier<Instant> notReadySince) {
+    Result find(StepScope scope, Supplier<Instant> notReadySince, @Nullable Instant lastProgress) {
         Key key = Key.of(scope.resource());
         Map<String, Inspection> before = inspectionsByResource.getOrDefault(key, Map.of());
         Map<String, Inspection> after = new HashMap<>();
@@ -81,14 +82,14 @@ public final class PodCauses {
                 inspection =
                         Inspection.begin(object, before.isEmpty() ? notReadySince.get() : scope.now(), scope.now());
             }
-            if (!scope.now().isBefore(inspection.dueAt(object))) {
+            if (!scope.now().isBefore(inspection.dueAt(object, lastProgress))) {
                 inspection = inspection.repeated(object, scope.now());
                 due.put(inspection.finding(), unready);
             }
             after.put(object.getMetadata().getUid(), inspection);
             causes.add(new Cause(unready.step(), object, inspection.finding().get()));
             if (!isFinal(unready, inspection)) {
-                requeue = requeue.and(Requeue.at(inspection.dueAt(object)));
+                requeue = requeue.and(Requeue.at(inspection.dueAt(object, lastProgress)));
             }
         }
         inspectionsByResource.compute(key, (any, old) -> after.isEmpty() ? null : after);

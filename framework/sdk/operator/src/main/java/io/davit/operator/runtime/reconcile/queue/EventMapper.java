@@ -37,11 +37,12 @@ public record EventMapper(OwnershipMetadata metadata, Applier applier, EventReco
         applier.nameConflicts()
                 .release(change.object())
                 .forEach(resource -> queue.enqueue(resource, Kind.describe(change.object()) + " " + change.verb()));
-        metadata.findPrimaryKey(change.object())
-                .ifPresent(resource -> queue.enqueueForObject(
-                        resource,
-                        Kind.describe(change.object()) + " " + change.verb(),
-                        new ChangedDependent(caches, ObjectId.of(change.object()))));
+        metadata.findPrimaryKey(change.object()).ifPresent(resource -> {
+            ChangedDependent dependent = new ChangedDependent(caches, ObjectId.of(change.object()));
+            if (!(change.after() instanceof HasMetadata live && queue.tryDefer(resource, dependent, live))) {
+                queue.enqueueForObject(resource, Kind.describe(change.object()) + " " + change.verb(), dependent);
+            }
+        });
     }
 
     public void onMemberPodChange(ObjectChange<Pod> change, InformerCache<StatefulSet> sets) {

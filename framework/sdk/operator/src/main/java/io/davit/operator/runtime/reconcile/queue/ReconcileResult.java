@@ -13,6 +13,7 @@ public sealed interface ReconcileResult {
     default ReconcileOutcome outcome() {
         return switch (this) {
             case Completed completed -> outcomeOf(completed.report());
+            case Resynced ignored -> ReconcileOutcome.REQUEUE_AFTER;
             case Gone ignored -> ReconcileOutcome.SUCCESS;
             case Postponed ignored -> ReconcileOutcome.REQUEUE;
             case Failed ignored -> ReconcileOutcome.ERROR;
@@ -41,6 +42,13 @@ public sealed interface ReconcileResult {
     record Completed(
             HasMetadata resource, Map<String, String> observedArguments, Report report, boolean changedMeanwhile)
             implements ReconcileResult {}
+
+    /**
+     * Only {@code @External} methods have run, and have returned their last results.
+     *
+     * @param completed has the other timers of the resource
+     */
+    record Resynced(Completed completed, Requeue nextResync) implements ReconcileResult {}
 
     /** The operator is done with the resource. */
     record Gone() implements ReconcileResult {}

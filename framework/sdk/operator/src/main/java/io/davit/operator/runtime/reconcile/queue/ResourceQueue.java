@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -179,6 +180,22 @@ public final class ResourceQueue {
         enqueue(key, state -> state.recordObjectChange(reason, dependent));
     }
 
+    /**
+     * Leaves a change of a dependent to the reconciliation that writes the next message of {@code Ready}, if it can
+     * change nothing else. Otherwise it returns false, and the caller must enqueue the resource.
+     */
+    boolean tryDefer(Key key, ChangedDependent dependent, HasMetadata live) {
+        Duration delay = reconciler.readyMessageDelay();
+        if (!started || delay.isZero()) {
+            return false;
+        }
+        Optional<Instant> dueAt = states.find(key)
+                .flatMap(state -> state.tryDefer(
+                        dependent, live, reconciler.reconciliation().readiness()::isProgressing, clock.now(), delay));
+        dueAt.ifPresent(time -> loop.requeueAround(key, time));
+        return dueAt.isPresent();
+    }
+
     private void enqueue(Key key, String reason, boolean trigger) {
         enqueue(key, state -> state.recordEnqueue(reason, trigger));
     }
@@ -260,19 +277,33 @@ public final class ResourceQueue {
         }
         loop.recordRetries(report.callRetryCount());
         Instant next = schedule(key, report.requeue());
-        reporter.report(
-                result.resource(),
-                new Explanation(
-                        Kind.describe(result.resource()),
+        reporter.report(result.resource(), explain(result, trigger, start, next), report.warnings(), polled);
+    }
+
+    private void complete(Key key, ReconcileResult.Resynced result, String trigger, Instant start) {
+        Requeue others = result.completed().report().requeue();
+        schedule(key, others);
+        loop.requeueAround(key, Objects.requireNonNull(result.nextResync().time()));
+        reporter.reportResync(
+                result.completed().resource(),
+                explain(
+                        result.completed(),
                         trigger,
                         start,
-                        Duration.between(start, clock.now()),
-                        result.observedArguments(),
-                        report.actions(),
-                        report.problems(),
-                        next),
-                report.warnings(),
-                polled);
+                        others.and(result.nextResync()).time()));
+    }
+
+    private Explanation explain(
+            ReconcileResult.Completed result, String trigger, Instant start, @Nullable Instant next) {
+        return new Explanation(
+                Kind.describe(result.resource()),
+                trigger,
+                start,
+                Duration.between(start, clock.now()),
+                result.observedArguments(),
+                result.report().actions(),
+                result.report().problems(),
+                next);
     }
 
     private @Nullable Instant schedule(Key key, Requeue requeue) {
@@ -323,12 +354,13 @@ public final class ResourceQueue {
         @Override
         public ReconcileOutcome reconcile(Key key) {
             Optional<String> event = states.getOrCreate(key).consumeEnqueueReason();
-            String trigger =
-                    event.orElse(requeued.remove(key) ? "a scheduled requeue was due" : "the operator started");
+            boolean due = requeued.remove(key);
+            String trigger = event.orElse(due ? "a scheduled requeue was due" : "the operator started");
             Instant start = clock.now();
-            ReconcileResult result = reconciler.reconcile(key, start);
+            ReconcileResult result = reconciler.reconcile(key, due && event.isEmpty(), start);
             switch (result) {
                 case ReconcileResult.Completed completed -> complete(key, completed, trigger, event.isEmpty(), start);
+                case ReconcileResult.Resynced resynced -> complete(key, resynced, trigger, start);
                 case ReconcileResult.Postponed(Requeue requeue) -> schedule(key, requeue);
                 case ReconcileResult.Failed ignored -> schedule(key, Requeue.WITH_BACKOFF);
                 case ReconcileResult.Gone ignored -> forget(key);

@@ -15,6 +15,7 @@ import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.reconcile.MethodStates;
 import io.davit.operator.runtime.reconcile.ObjectSteps;
 import io.davit.operator.runtime.reconcile.Reconciliation;
+import io.davit.operator.runtime.reconcile.Resyncs;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.call.CallLimiter;
 import io.davit.operator.runtime.reconcile.component.Component;
@@ -77,6 +78,11 @@ public record ResourceReconciler(
     private static final ReconcileResult RETRY_WITH_BACKOFF = new ReconcileResult.Postponed(Requeue.WITH_BACKOFF);
 
     public ReconcileResult reconcile(Key key, Instant now) {
+        return reconcile(key, false, now);
+    }
+
+    /** @param polled whether a timer is the only cause, so that {@link Resyncs} may be enough */
+    ReconcileResult reconcile(Key key, boolean polled, Instant now) {
         if (states.getOrCreate(key).isExpired()) {
             limiter.withdraw(key);
             if (isCacheBehind(key)) {
@@ -88,9 +94,12 @@ public record ResourceReconciler(
         state.setReconciling(true);
         Optional<HasMetadata> cached = Optional.empty();
         try {
+            // An event between these two enqueues the resource again, with a reason.
+            Optional<Resyncs> resyncs =
+                    Optional.ofNullable(state.consumeResyncs()).filter(any -> polled);
             Optional<ObjectChanges> changes = state.consumeObjectChanges();
             cached = resources.get(key);
-            return cached.map(resource -> reconcileWatched(resource, changes, now))
+            return cached.map(resource -> reconcileWatched(resource, changes, resyncs, now))
                     .orElseGet(() -> reconcileUnwatched(key, now));
         } catch (StaleObjectException e) {
             if (!e.isCausedByAdoption()
@@ -145,7 +154,8 @@ public record ResourceReconciler(
         }
     }
 
-    private ReconcileResult reconcileWatched(HasMetadata resource, Optional<ObjectChanges> changes, Instant now) {
+    private ReconcileResult reconcileWatched(
+            HasMetadata resource, Optional<ObjectChanges> changes, Optional<Resyncs> resyncs, Instant now) {
         if (objects.placements().isConnecting(resource)) {
             return RETRY_WHEN_CONNECTED;
         }
@@ -169,19 +179,51 @@ public record ResourceReconciler(
         if (!resource.isMarkedForDeletion()) {
             installation.adopt(current);
         }
+        Report calls = Report.EMPTY;
+        if (resyncs.orElse(null) instanceof Resyncs due) {
+            Resyncs.Result resync = due.run(current, now);
+            if (resync.unchanged()) {
+                state.setResyncs(due);
+                Report report = resync.calls().and(due.otherTimers());
+                return new ReconcileResult.Resynced(
+                        new ReconcileResult.Completed(resource, due.observedArguments(), report, false), due.requeue());
+            }
+            calls = resync.calls();
+        }
+        return runAllSteps(resource, current, methods, changes, calls, now);
+    }
+
+    /** @param calls those of a resync that has just found a change */
+    private ReconcileResult runAllSteps(
+            HasMetadata resource,
+            CurrentResource current,
+            MethodStates methods,
+            Optional<ObjectChanges> changes,
+            Report calls,
+            Instant now) {
+        ResourceState state = states.getOrCreate(Key.of(resource));
+        Resyncs resyncs = new Resyncs(reconciliation, methods);
         Reuse reuse =
                 new Reuse(objects.placements(), reconciliation.updatePolicy().needsEveryResult());
         changes.ifPresent(each -> reuse.offer(each.lastResults(), current.get(), each.dependents(), now));
-        Instant messageDueAt = state.messageDueAt(now, readyMessageDelay);
+        MessageSchedule schedule = state.messageSchedule();
+        Instant messageDueAt = schedule.dueAt(now, readyMessageDelay);
         Reconciliation.Occasion occasion = new Reconciliation.Occasion(
                 now,
                 reuse,
+                resyncs,
                 changes.isPresent() && now.isBefore(messageDueAt),
+                schedule.lastProgress(),
                 state.conflictCount() >= MAX_CONSECUTIVE_CONFLICTS);
         Reconciliation.Result result = resource.isMarkedForDeletion()
                 ? finalizeDeleted(current, methods, now)
                 : reconciliation.run(current, methods, occasion);
-        state.setMessageDueAt(result.messageDelayed() ? messageDueAt : null);
+        boolean stillUnready = result.report().hasProblems()
+                && statusWriter.reader().notReadySince(resource).isPresent();
+        state.setMessageSchedule(
+                result.messageDelayed() || stillUnready
+                        ? schedule.afterReconciliation(now, result.messageDelayed())
+                        : MessageSchedule.CURRENT);
         if (result.report().conflict() == null) {
             state.resetConflictCount();
         }
@@ -189,12 +231,17 @@ public record ResourceReconciler(
         boolean changed = result.updated()
                 .filter(updated -> EventMapper.triggersReconcile(new ObjectChange<>(current.get(), updated)))
                 .isPresent();
+        Report report = calls.and(result.report())
+                .and(reuse.requeue())
+                .and(Requeue.at(result.messageDelayed() ? messageDueAt : null));
         if (!changed && versionOf(current.get()).equals(versionOf(resource))) {
             state.setLastResults(reuse.finish(resource, result.updated(), result.report(), statusWriter, now));
+            if (result.updated().isEmpty() && resyncs.finish(resource, report, result.observedArguments(), now)) {
+                state.setResyncs(resyncs);
+            }
         }
-        Report report =
-                result.report().and(reuse.requeue()).and(Requeue.at(result.messageDelayed() ? messageDueAt : null));
-        return new ReconcileResult.Completed(resource, result.observedArguments(), report, changed);
+        return new ReconcileResult.Completed(
+                resource, result.observedArguments(), report.and(resyncs.requeue()), changed);
     }
 
     private static String versionOf(HasMetadata resource) {

@@ -2,13 +2,16 @@ package io.davit.operator.runtime.reconcile.queue;
 
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.reconcile.MethodStates;
+import io.davit.operator.runtime.reconcile.Resyncs;
 import io.davit.operator.runtime.reconcile.reuse.ChangedDependent;
 import io.davit.operator.runtime.reconcile.reuse.LastResults;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +34,8 @@ final class ResourceState {
     private boolean enqueuedForOtherCause;
     private @Nullable Set<ChangedDependent> changedDependents;
     private @Nullable LastResults lastResults;
-    private @Nullable Instant messageDueAt;
+    private @Nullable Resyncs resyncs;
+    private MessageSchedule messageSchedule = MessageSchedule.CURRENT;
 
     /**
      * The only causes of a reconciliation are changes of dependents and related objects.
@@ -86,6 +90,43 @@ final class ResourceState {
         }
     }
 
+    /**
+     * Records the change of a dependent that is still not ready, if the next reconciliation can wait. During a
+     * reconciliation there are no results to compare with, so no change waits.
+     *
+     * @return when the message of {@code Ready} is due; empty if nothing was recorded
+     */
+    synchronized Optional<Instant> tryDefer(
+            ChangedDependent dependent,
+            HasMetadata live,
+            Predicate<HasMetadata> isProgressing,
+            Instant now,
+            Duration delay) {
+        if (reconciling
+                || lastResults == null
+                || !lastResults.onlyAwaits(dependent, live)
+                || !isProgressing.test(live)) {
+            return Optional.empty();
+        }
+        if (changedDependents == null) {
+            changedDependents = new HashSet<>();
+        }
+        changedDependents.add(dependent);
+        messageSchedule = messageSchedule.afterProgress(now);
+        return Optional.of(messageSchedule.dueAt(now, delay));
+    }
+
+    /** Returns null if any cause of a reconciliation is recorded. They are gone either way. */
+    synchronized @Nullable Resyncs consumeResyncs() {
+        Resyncs last = enqueuedForOtherCause || changedDependents != null ? null : resyncs;
+        resyncs = null;
+        return last;
+    }
+
+    synchronized void setResyncs(Resyncs next) {
+        resyncs = next;
+    }
+
     /** Returns empty if the reconciliation has another cause. The last results are gone either way, in case it fails. */
     synchronized Optional<ObjectChanges> consumeObjectChanges() {
         Optional<ObjectChanges> changes = Optional.ofNullable(enqueuedForOtherCause ? null : changedDependents)
@@ -100,14 +141,12 @@ final class ResourceState {
         lastResults = results;
     }
 
-    /** Returns when the message of {@code Ready} must be written, if it is outdated now. */
-    synchronized Instant messageDueAt(Instant now, Duration delay) {
-        return messageDueAt != null ? messageDueAt : now.plus(delay);
+    synchronized MessageSchedule messageSchedule() {
+        return messageSchedule;
     }
 
-    /** @param time null if the stored message is current */
-    synchronized void setMessageDueAt(@Nullable Instant time) {
-        messageDueAt = time;
+    synchronized void setMessageSchedule(MessageSchedule schedule) {
+        messageSchedule = schedule;
     }
 
     /** Returns the state of the methods, which takes no memory for an operator without side effects. */

@@ -4,6 +4,7 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.reconcile.component.Component;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -15,6 +16,10 @@ public final class ResourceStates implements Component {
     /** Returns the resource's state, which is created if necessary. */
     ResourceState getOrCreate(Key key) {
         return statesByKey.computeIfAbsent(key, any -> new ResourceState());
+    }
+
+    Optional<ResourceState> find(Key key) {
+        return Optional.ofNullable(statesByKey.get(key));
     }
 
     /** Records why a resource is enqueued, atomically with respect to {@link #forget}. */

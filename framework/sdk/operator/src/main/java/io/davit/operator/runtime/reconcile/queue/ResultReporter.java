@@ -30,8 +30,15 @@ public record ResultReporter(
 
     private static final Logger LOG = LoggerFactory.getLogger(LOGGER_NAME);
 
-    /** @param polled whether only a timer caused the reconciliation, which is then no news unless it has another result */
-    void report(HasMetadata resource, Explanation explanation, List<Problem> warnings, boolean polled) {
+    /** Calls that have returned their last results are not worth a log line. */
+    void reportResync(HasMetadata resource, Explanation explanation) {
+        explain(resource, explanation, true);
+        if (LOG.isDebugEnabled()) {
+            LOG.debug("{}: {}", explanation.resource(), summarize(explanation.actions()));
+        }
+    }
+
+    private void explain(HasMetadata resource, Explanation explanation, boolean polled) {
         String key = Key.of(resource).toString();
         if (ReconcileEvents.isEnabledFor(resource)
                 && !(polled
@@ -51,6 +58,11 @@ public record ResultReporter(
                         explanation.trigger(),
                         explanation.actions(),
                         explanation.waitingFor());
+    }
+
+    /** @param polled whether only a timer caused the reconciliation, which is then no news unless it has another result */
+    void report(HasMetadata resource, Explanation explanation, List<Problem> warnings, boolean polled) {
+        explain(resource, explanation, polled);
         count(resource, explanation.waitingFor());
         if (!explanation.actions().isEmpty()) {
             LOG.info("{}: {}", explanation.resource(), summarize(explanation.actions()));

@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** An object that was as its method wants it. Only the reconciliations of its resource use it. */
+/** An object that was as its method wants it. Only the reconciliations of its resource change it. */
 final class RememberedObject {
     final ObjectId id;
     private final long fingerprint;
@@ -38,6 +38,11 @@ final class RememberedObject {
             readiness = null;
         }
         return true;
+    }
+
+    /** Returns whether the object was not ready, and has changed only its status since. */
+    boolean isAwaitedAs(HasMetadata live) {
+        return readiness != null && readiness.hasProblems() && fingerprintOf(live) == fingerprint;
     }
 
     /** Covers all that planning a change, an adoption or a deletion reads from a live object. */

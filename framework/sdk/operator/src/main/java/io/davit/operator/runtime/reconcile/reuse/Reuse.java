@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.reuse;
 
+import io.davit.operator.plan.Input;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
@@ -15,6 +16,7 @@ import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
@@ -29,6 +31,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -163,7 +167,42 @@ public final class Reuse {
     /** @param undesired finds whether there is anything to prune, now or later */
     public Report prune(BooleanSupplier undesired, Supplier<Report> pruning) {
         nothingToPrune = last != null && sameObjects && (last.nothingToPrune || !undesired.getAsBoolean());
-        return nothingToPrune ? Report.EMPTY : pruning.get();
+        if (nothingToPrune) {
+            return Report.EMPTY;
+        }
+        Report report = pruning.get();
+        // Otherwise the first event of each rollout would need a reconciliation to find that out.
+        nothingToPrune = report.equals(Report.EMPTY)
+                && findOnlyAwaited().anyMatch(Step::returnsWorkload)
+                && !undesired.getAsBoolean();
+        return report;
+    }
+
+    /** Returns the methods whose objects no method receives, if all objects are as desired. */
+    private Stream<Step> findOnlyAwaited() {
+        // Observations, the time and the problems are arguments that any event may find changed.
+        if (results.size() < plan.steps(Role.DESIRED).count()
+                || plan.steps().stream()
+                        .anyMatch(step -> step.role() == Role.OBSERVED
+                                || step.takesProblems()
+                                || step.inputs().contains(new Input.Time()))) {
+            return Stream.empty();
+        }
+        Set<String> received = plan.steps().stream()
+                .flatMap(step -> Stream.concat(step.inputStepNames(), step.liveStepNames()))
+                .collect(Collectors.toSet());
+        return plan.steps(Role.DESIRED)
+                .filter(step -> !received.contains(step.name())
+                        && !step.hasPreviousResultParameter()
+                        && plan.findReadinessStep(step).isEmpty());
+    }
+
+    private static boolean onlyWaitsForProgress(Report report) {
+        return report.hasProblems()
+                && report.problems().stream()
+                        .allMatch(problem -> problem.severity() == Problem.Severity.WAITING
+                                && problem.reason().equals(Problem.PROGRESSING)
+                                && !problem.fault());
     }
 
     /** Returns when the methods that were skipped must see the status that has been reported since their call. */
@@ -196,6 +235,10 @@ public final class Reuse {
         Instant expiry = last != null && last.expiry != null
                 ? last.expiry
                 : updated.isPresent() && statusWriter.reportsDiffer(read, resource) ? now.plus(MAX_STATUS_LAG) : null;
-        return new LastResults(resource.getMetadata().getResourceVersion(), results, nothingToPrune, expiry);
+        List<LastResults.Result> onlyAwaited = nothingToPrune && onlyWaitsForProgress(report)
+                ? findOnlyAwaited().map(step -> results.get(step.name())).toList()
+                : List.of();
+        return new LastResults(
+                resource.getMetadata().getResourceVersion(), results, onlyAwaited, nothingToPrune, expiry);
     }
 }

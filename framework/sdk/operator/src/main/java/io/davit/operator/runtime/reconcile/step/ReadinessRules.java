@@ -63,6 +63,13 @@ public record ReadinessRules(
         return !check(scope, step, object, true).hasProblems();
     }
 
+    /** Returns whether an object is neither ready nor has failed by the kstatus rules. It calls no method. */
+    public boolean isProgressing(HasMetadata object) {
+        return !adopted.isPending(object)
+                && Readiness.notReadyReason(object).isPresent()
+                && Readiness.failureMessage(object).isEmpty();
+    }
+
     /** Calls a {@code @Ready} method that takes an observation. */
     public StepOutcome checkObservation(Arguments arguments, StepScope scope) throws Exception {
         Step step = arguments.step();

@@ -75,6 +75,15 @@ public record Report(
         return new Report(actions, problems, warnings, requeue.and(other), callRetryCount, conflict);
     }
 
+    public Report withoutRequeue() {
+        return new Report(actions, problems, warnings, Requeue.NEVER, callRetryCount, conflict);
+    }
+
+    /** Returns only what running the same steps again would not report. */
+    public Report effects() {
+        return new Report(actions, List.of(), List.of(), Requeue.NEVER, callRetryCount, null);
+    }
+
     public Report withoutProblems() {
         return withProblems(List.of());
     }
