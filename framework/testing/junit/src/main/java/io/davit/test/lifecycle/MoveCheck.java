@@ -1,5 +1,6 @@
 package io.davit.test.lifecycle;
 
+import io.davit.operator.runtime.apply.TargetOwnershipMetadata;
 import io.davit.test.lifecycle.Violation.Promise;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -12,6 +13,7 @@ import java.util.function.Predicate;
 /** Checks that objects leave a target only in a confirmed move, and after their successors. */
 final class MoveCheck {
 
+    private final String placementsKey;
     private final NamespaceState state;
     private final Predicate<String> isWanted;
 
@@ -24,8 +26,12 @@ final class MoveCheck {
     /** The objects that have existed since the last confirmation, and have been ready if the resource waits for that. */
     private final Set<String> successors = new HashSet<>();
 
+    /** Whether the operator has recorded a move since the last confirmation. It cannot while a target is unavailable. */
+    private boolean confirmationUsed;
+
     /** @param isWanted tests whether the spec asks for the object with this ID in a fresh installation */
-    MoveCheck(NamespaceState state, Predicate<String> isWanted) {
+    MoveCheck(String operatorName, NamespaceState state, Predicate<String> isWanted) {
+        this.placementsKey = operatorName + TargetOwnershipMetadata.PLACEMENTS_SUFFIX;
         this.state = state;
         this.isWanted = isWanted;
     }
@@ -39,6 +45,7 @@ final class MoveCheck {
                 if (write.after() == null && state.isResource(write.object())) {
                     confirmed.clear();
                 }
+                confirmationUsed |= changesPlacements(write);
             }
             case Journal.CaughtUp ignored -> selected.retainAll(Set.of(state.selectedTarget()));
             case Journal.MoveConfirmed(SimulatedTarget from) -> {
@@ -47,13 +54,24 @@ final class MoveCheck {
                     state.all().forEach(this::noteSuccessor);
                 }
                 confirmed.add(from);
+                confirmationUsed = false;
             }
             // A confirmation counts once. One for leaving the selected target is still unused.
             case Journal.Idle ignored
-            when selected.size() == 1 && state.all().anyMatch(it -> state.isResource(it) && it.isReady()) ->
+            when confirmationUsed
+                    && selected.size() == 1
+                    && state.all().anyMatch(it -> state.isResource(it) && it.isReady()) ->
                 confirmed.retainAll(selected);
             default -> {}
         }
+    }
+
+    private boolean changesPlacements(Journal.Stored write) {
+        return write.before() instanceof StoredObject before
+                && state.isResource(before)
+                && !before.annotations()
+                        .path(placementsKey)
+                        .equals(write.object().annotations().path(placementsKey));
     }
 
     private void noteSuccessor(StoredObject object) {

@@ -69,7 +69,7 @@ final class SafetyChecker {
         this.fresh = fresh;
         this.state = new NamespaceState(scenario.plan());
         this.pendingUpdate = new PendingUpdateCheck(scenario.plan(), state);
-        this.moves = new MoveCheck(state, this::isWanted);
+        this.moves = new MoveCheck(scenario.plan().name(), state, this::isWanted);
     }
 
     /** @throws Violation for the first promise that is broken */
