@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.api;
 
+import java.util.EnumSet;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.lang.reflect.Constructor;
@@ -85,6 +86,9 @@ public final class PlainCopy {
                 || Enum.class.isAssignableFrom(type)
                 || type.getPackageName().equals("java.time")) {
             return value -> value;
+        }
+        if (EnumSet.class.isAssignableFrom(type)) {
+            return value -> ((EnumSet<?>) value).clone();
         }
         // No field has the class of a collection such as List.of(), so its interface is enough.
         if (COLLECTION_TYPES.contains(type)

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.api;
 
+import java.util.EnumSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
@@ -60,7 +61,9 @@ public record ValueCopy(ApiClient api) {
 
     private Object ofItems(Collection<?> items, Collection<@Nullable Object> empty) {
         Collection<@Nullable Object> copy =
-                items instanceof SortedSet<?> sorted ? CollectionFactory.createApproximateCollection(sorted, 0) : empty;
+                items instanceof SortedSet<?> || items instanceof EnumSet<?>
+                        ? CollectionFactory.createApproximateCollection(items, 0)
+                        : empty;
         items.forEach(each -> copy.add(ofNullable(each)));
         return canStandIn(copy, items) ? copy : items;
     }

@@ -2,6 +2,8 @@ package io.davit.operator.runtime.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.DayOfWeek;
+import java.util.EnumSet;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -57,6 +59,15 @@ class PlainCopyTest {
         T object = new KubernetesJson().mapper().readValue(json, type);
         ObservedMeta.of(object).recordAppliedDigest(7);
         return object;
+    }
+
+    @Test
+    void keepsTheClassOfANestedEnumSet() {
+        List<EnumSet<DayOfWeek>> original = List.of(EnumSet.of(DayOfWeek.MONDAY));
+
+        EnumSet<DayOfWeek> copy = PlainCopy.of(original).orElseThrow().getFirst();
+
+        assertThat(copy).isEqualTo(original.getFirst()).isNotSameAs(original.getFirst());
     }
 
     @ParameterizedTest
