@@ -76,7 +76,7 @@ public final class Resyncs {
         return interval.compareTo(MIN_INTERVAL) >= 0
                 && interval.compareTo(MAX_AGE) < 0
                 && !step.runsInBackground()
-                && !step.inputs().contains(new Input.Time())
+                && plan.steps().stream().noneMatch(each -> each.inputs().contains(new Input.Time()))
                 && !(plan.has(Role.OBSERVED) || plan.has(Role.GUARD) || plan.has(Role.TASK) || plan.hasTargets())
                 && !operator.updatePolicy().needsEveryResult()
                 && sourcesOf(step).steps().stream()
@@ -106,6 +106,11 @@ public final class Resyncs {
     /** Returns when the next of these resyncs is due. */
     public Requeue requeue() {
         return calls.stream().map(call -> Requeue.at(call.dueAt())).reduce(Requeue.NEVER, Requeue::and);
+    }
+
+    /** Returns when the next resync is due, or the reconciliation that ends them. */
+    public Requeue nextRun() {
+        return requeue().and(Requeue.at(expiry));
     }
 
     /** Returns when the last reconciliation has asked to be repeated for any other reason. */

@@ -2,6 +2,8 @@ package io.davit.operator.runtime.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.operator.Now;
+import java.util.ArrayList;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
 import io.davit.operator.Ref;
@@ -64,6 +66,34 @@ class ResyncsTest {
         }
     }
 
+    @Operator(name = "sites")
+    final class Rare {
+        @External(every = "9m", keep = true)
+        String plan(Site site) {
+            return "free";
+        }
+
+        @Reported
+        Site.Status status(Site site, String plan) {
+            calls.add("status");
+            return new Site.Status(plan, null);
+        }
+    }
+
+    @Operator(name = "sites")
+    final class Timed {
+        @External(every = "1m", keep = true)
+        String plan(Site site) {
+            return "free";
+        }
+
+        @Reported
+        Site.Status status(Site site, String plan, Now now) {
+            calls.add("status");
+            return new Site.Status(plan, null);
+        }
+    }
+
     @RegisterExtension
     final TestNamespace namespace = new TestNamespace();
 
@@ -114,6 +144,30 @@ class ResyncsTest {
         }
 
         assertThat(resync()).containsExactly("plan", "status");
+    }
+
+    @Test
+    void runsAllMethodsEveryTenMinutesWhateverTheInterval() {
+        operator.start(new Rare());
+        namespace.createSite("a", 1);
+        operator.startQueue();
+        operator.awaitIdle();
+        List<Integer> minutes = new ArrayList<>();
+
+        for (int minute = 1; minute <= 40; minute++) {
+            if (resync().contains("status")) {
+                minutes.add(minute);
+            }
+        }
+
+        assertThat(minutes).hasSizeGreaterThanOrEqualTo(4);
+    }
+
+    @Test
+    void reconcilesIfAnyMethodTakesTheTime() {
+        install(new Timed());
+
+        assertThat(resync()).containsExactly("status");
     }
 
     @Test

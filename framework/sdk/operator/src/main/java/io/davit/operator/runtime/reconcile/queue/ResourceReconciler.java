@@ -186,7 +186,7 @@ public record ResourceReconciler(
                 state.setResyncs(due);
                 Report report = resync.calls().and(due.otherTimers());
                 return new ReconcileResult.Resynced(
-                        new ReconcileResult.Completed(resource, due.observedArguments(), report, false), due.requeue());
+                        new ReconcileResult.Completed(resource, due.observedArguments(), report, false), due.nextRun());
             }
             calls = resync.calls();
         }
