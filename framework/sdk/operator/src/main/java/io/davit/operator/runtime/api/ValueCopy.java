@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.api;
 
-import java.util.EnumSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
@@ -9,6 +8,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,10 +60,9 @@ public record ValueCopy(ApiClient api) {
     }
 
     private Object ofItems(Collection<?> items, Collection<@Nullable Object> empty) {
-        Collection<@Nullable Object> copy =
-                items instanceof SortedSet<?> || items instanceof EnumSet<?>
-                        ? CollectionFactory.createApproximateCollection(items, 0)
-                        : empty;
+        Collection<@Nullable Object> copy = items instanceof SortedSet<?> || items instanceof EnumSet<?>
+                ? CollectionFactory.createApproximateCollection(items, 0)
+                : empty;
         items.forEach(each -> copy.add(ofNullable(each)));
         return canStandIn(copy, items) ? copy : items;
     }

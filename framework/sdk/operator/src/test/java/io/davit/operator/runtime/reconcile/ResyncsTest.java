@@ -2,9 +2,8 @@ package io.davit.operator.runtime.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.operator.Now;
-import java.util.ArrayList;
 import io.davit.operator.External;
+import io.davit.operator.Now;
 import io.davit.operator.Operator;
 import io.davit.operator.Ref;
 import io.davit.operator.Related;
@@ -12,6 +11,7 @@ import io.davit.operator.Reported;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
