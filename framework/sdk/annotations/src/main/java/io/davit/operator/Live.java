@@ -14,8 +14,8 @@ import java.lang.annotation.Target;
  * reconcile, the resource is reconciled again. While their {@linkplain TargetCluster target} is unavailable, the method
  * waits.
  *
- * <p>In an operator with {@link Operator#formerFieldManagers}, a method without objects stands for those of its kind
- * that the former implementation has created for the resource. If they could be another method's, the method waits.
+ * <p>In an operator with {@link Operator#formerFieldManagers}, that includes an object with the other method's default
+ * name that awaits its adoption. If there are only objects with other names, the method waits until they are labeled.
  */
 @Documented
 @Target(ElementType.PARAMETER)

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.dependent;
 
+import io.davit.operator.Resources;
 import io.davit.operator.Waiting;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
@@ -24,7 +25,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -63,7 +63,7 @@ public record DesiredObjects(
 
     /**
      * Like {@link #liveObjects}, but also has those that the method has yet to adopt. Only its result names them, so they
-     * are found by their kind and owner.
+     * are recognized by their kind, their owner and the method's default name.
      *
      * @throws Waiting if that does not tell which are the method's
      */
@@ -72,25 +72,32 @@ public record DesiredObjects(
         if (!live.isEmpty()) {
             return live;
         }
-        List<HasMetadata> unadopted = step.kinds().stream()
+        List<HasMetadata> candidates = step.kinds().stream()
                 .flatMap(type -> planner.ownership().fetchUnadopted(type, owner).stream())
+                .filter(object -> plan.steps(Role.DESIRED)
+                        .noneMatch(other -> !other.equals(step) && hasDefaultName(object, other, owner)))
                 .toList();
-        boolean sharesKind = plan.steps(Role.DESIRED)
-                .anyMatch(other -> !other.equals(step)
-                        && !Collections.disjoint(other.kinds(), step.kinds())
-                        && liveObjects(owner, other).isEmpty());
-        int expected = step.resultShape().cardinality() == Cardinality.LIST ? Integer.MAX_VALUE : 1;
-        if (unadopted.size() > (sharesKind ? 0 : expected)) {
+        List<HasMetadata> named = candidates.stream()
+                .filter(object -> hasDefaultName(object, step, owner))
+                .toList();
+        if (named.isEmpty() && !candidates.isEmpty()) {
             throw new Waiting(
                     "NotAdopted",
-                    "it is unknown whether %s returns %s; label each object that it returns with %s=%s, and delete those that no method returns"
+                    "it is unknown which of these objects %s returns: %s; label those that it returns with %s=%s, or remove the owner references if it returns none"
                             .formatted(
                                     step.name(),
-                                    Kind.describe(unadopted.getFirst()),
+                                    candidates.stream().map(Kind::describe).collect(Collectors.joining(", ")),
                                     metadata.componentLabelKey(),
                                     step.desiredAnnotation().value()));
         }
-        return unadopted;
+        return named;
+    }
+
+    private static boolean hasDefaultName(HasMetadata object, Step step, HasMetadata owner) {
+        return step.resultShape().cardinality() != Cardinality.LIST
+                && step.kinds().contains(object.getClass())
+                && Resources.name(object)
+                        .equals(Resources.name(owner, step.desiredAnnotation().value(), object.getClass()));
     }
 
     /**

@@ -138,7 +138,9 @@ class LiveObjectsTest {
     void objectThatAwaitsItsAdoptionIsNotAbsent() {
         Installers installers = new Installers();
         operator.start(installers);
-        createFormerPage(namespace.createSite("a", 1), "a");
+        Site site = namespace.createSite("a", 1);
+        createFormerPage(site, "a");
+        createFormerPage(site, "leftover");
 
         operator.postpone("a");
         operator.settle("a");
@@ -160,21 +162,18 @@ class LiveObjectsTest {
     }
 
     @Test
-    void userNamesTheObjectIfSeveralAwaitTheirAdoption() {
+    void objectWithAnotherNameIsNotTakenForThatOfTheMethod() {
         Installers installers = new Installers();
         operator.start(installers);
-        Site site = namespace.createSite("a", 1);
-        createFormerPage(site, "a");
-        createFormerPage(site, "leftover");
+        createFormerPage(namespace.createSite("a", 1), "leftover");
 
         operator.settle("a");
-        assertThat(namespace.condition("a", "Ready")).startsWith("False NotAdopted");
+        assertThat(namespace.condition("a", "Ready")).startsWith("False NotAdopted").contains("leftover");
         assertThat(installers.calls).isEmpty();
 
         namespace.delete(ConfigMap.class, "leftover");
-        operator.postpone("a");
         operator.settle("a");
-        assertThat(installers.calls).containsOnly("upgrade from former");
+        assertThat(installers.calls).startsWith("install");
     }
 
     private void createFormerPage(Site site, String name) {
