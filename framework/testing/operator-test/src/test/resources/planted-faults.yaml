@@ -54,7 +54,7 @@
   faulty: "log.remember(deletion.object());"
 - name: unknown-passes-for-empty
   file: reconcile/step/ArgumentResolver
-  correct: "previous.isEmpty() ? OptionalInputs.permitWithout(plan, source) : Permit.DELETE"
+  correct: "previous.isEmpty() ? OptionalInputs.permitWithout(plan, source, scope) : Permit.DELETE"
   faulty: "Permit.DELETE"
 - name: guessed-reference-is-absent
   file: reconcile/step/ArgumentResolver

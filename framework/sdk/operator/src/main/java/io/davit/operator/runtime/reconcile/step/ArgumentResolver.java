@@ -284,7 +284,7 @@ public final class ArgumentResolver {
         List<?> previous = scope.previousResultOf(source);
         return Resolved.of(
                 copy(previous, Cardinality.OPTIONAL),
-                previous.isEmpty() ? OptionalInputs.permitWithout(plan, source) : Permit.DELETE);
+                previous.isEmpty() ? OptionalInputs.permitWithout(plan, source, scope) : Permit.DELETE);
     }
 
     private List<?> previousResult(Input.Result input, StepScope scope) {

@@ -41,17 +41,27 @@ final class OptionalInputs {
 
     /**
      * Returns what a method may do with an empty argument in place of an unknown result. A derived value has no last
-     * result, so what exists may have been made with it, and must not change. That does not hold for one that follows an
-     * observation, because the change may be what ends the outage.
+     * result, and a restart loses that of a call which a missing reference keeps from being repeated. What exists may have
+     * been made with it, and must not change. That does not hold for a result that follows an observation, because the
+     * change may be what ends the outage.
      */
-    static Permit permitWithout(OperatorPlan plan, Step source) {
-        return source.role() == Role.DERIVED && !plan.dependsOnObservation(source) ? Permit.CREATE : Permit.UPDATE;
+    static Permit permitWithout(OperatorPlan plan, Step source, StepScope scope) {
+        boolean mayBeLost = source.role() == Role.DERIVED
+                || (source.role() == Role.EXTERNAL
+                        && scope.resultOf(source.name()) instanceof StepResult.Unknown unknown
+                        && plan.steps().stream()
+                                .anyMatch(step -> isComputed(step)
+                                        && step.name().equals(unknown.cause().method())));
+        return mayBeLost && !plan.dependsOnObservation(source) ? Permit.CREATE : Permit.UPDATE;
+    }
+
+    private static boolean isComputed(Step step) {
+        return step.role() == Role.DERIVED || step.role() == Role.RELATED;
     }
 
     /** Returns what the consumers of a result may do. What exists is a fact, even if its method could not update it. */
     static Permit permitPassedOn(Step source, StepResult.Present result) {
-        boolean computed = source.role() == Role.DERIVED || source.role() == Role.RELATED;
-        return computed || result.permit().allows(Permit.UPDATE) ? result.permit() : Permit.UPDATE;
+        return isComputed(source) || result.permit().allows(Permit.UPDATE) ? result.permit() : Permit.UPDATE;
     }
 
     /** The resource was ready with a result that this process has yet to get. */

@@ -141,6 +141,24 @@ class UnknownResultsTest {
         }
     }
 
+    @Operator(name = "sites")
+    static final class Sessions {
+        @Related
+        Ref<Secret> login(Site site) {
+            return Ref.to("login");
+        }
+
+        @External(keep = true)
+        String session(Site site, Secret login) {
+            return Resources.text(login, "user");
+        }
+
+        @Desired("page")
+        ConfigMap page(Site site, Optional<String> session) {
+            return withText(session.orElse("anonymous"));
+        }
+    }
+
     @RegisterExtension
     final TestNamespace namespace = new TestNamespace();
 
@@ -191,6 +209,20 @@ class UnknownResultsTest {
                 .map(this::textOf)
                 .containsExactly("jane", "hello jane", "second");
         assertThat(greetings.calls).containsExactly("anonymous", "jane");
+        assertThat(namespace.condition("a", "Ready")).startsWith("False Missing");
+    }
+
+    @Test
+    void restartWithoutTheSecretOfACallChangesNothing() {
+        namespace.create(Secret.class, "login", "stringData: {user: jane}");
+        start(new Sessions());
+        operator.stop();
+        namespace.delete(Secret.class, "login");
+
+        operator.start(new Sessions());
+        operator.settle("a");
+
+        assertThat(textOf("page")).isEqualTo("jane");
         assertThat(namespace.condition("a", "Ready")).startsWith("False Missing");
     }
 
