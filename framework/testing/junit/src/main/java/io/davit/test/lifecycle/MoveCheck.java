@@ -1,5 +1,6 @@
 package io.davit.test.lifecycle;
 
+import java.util.Optional;
 import io.davit.operator.runtime.apply.TargetOwnershipMetadata;
 import io.davit.test.lifecycle.Violation.Promise;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -84,6 +85,15 @@ final class MoveCheck {
         }
     }
 
+    /** A release may have renamed the object while its former copy was out of reach. */
+    private boolean hasRenamedSuccessor(StoredObject object, SimulatedTarget destination) {
+        return state.all()
+                .anyMatch(other -> other.target().equals(Optional.of(destination))
+                        && successors.contains(other.id())
+                        && state.methodOf(other).equals(state.methodOf(object))
+                        && !isWanted.test(other.freshId()));
+    }
+
     /** Returns whether a confirmed move explains the deletion of an object. */
     boolean isLeaving(StoredObject object) {
         return object.target()
@@ -103,7 +113,7 @@ final class MoveCheck {
         if (!confirmed.contains(target)) {
             throw new Violation(Promise.MOVES_SAFELY, object.id() + " was deleted without a confirmation");
         }
-        if (isWanted.test(object.freshId()) && !successors.contains(object.idIn(target.other()))) {
+        if (isWanted.test(object.freshId()) && !successors.contains(object.idIn(target.other())) && !hasRenamedSuccessor(object, target.other())) {
             throw new Violation(Promise.MOVES_SAFELY, object.id() + " was deleted before its successor was ready");
         }
     }
