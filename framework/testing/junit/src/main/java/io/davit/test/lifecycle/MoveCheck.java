@@ -1,6 +1,5 @@
 package io.davit.test.lifecycle;
 
-import java.util.Optional;
 import io.davit.operator.runtime.apply.TargetOwnershipMetadata;
 import io.davit.test.lifecycle.Violation.Promise;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -8,6 +7,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -113,7 +113,9 @@ final class MoveCheck {
         if (!confirmed.contains(target)) {
             throw new Violation(Promise.MOVES_SAFELY, object.id() + " was deleted without a confirmation");
         }
-        if (isWanted.test(object.freshId()) && !successors.contains(object.idIn(target.other())) && !hasRenamedSuccessor(object, target.other())) {
+        if (isWanted.test(object.freshId())
+                && !successors.contains(object.idIn(target.other()))
+                && !hasRenamedSuccessor(object, target.other())) {
             throw new Violation(Promise.MOVES_SAFELY, object.id() + " was deleted before its successor was ready");
         }
     }

@@ -168,7 +168,9 @@ class LiveObjectsTest {
         createFormerPage(namespace.createSite("a", 1), "leftover");
 
         operator.settle("a");
-        assertThat(namespace.condition("a", "Ready")).startsWith("False NotAdopted").contains("leftover");
+        assertThat(namespace.condition("a", "Ready"))
+                .startsWith("False NotAdopted")
+                .contains("leftover");
         assertThat(installers.calls).isEmpty();
 
         namespace.delete(ConfigMap.class, "leftover");
