@@ -6,6 +6,8 @@ import io.davit.kinds.protobuf.Protobuf;
 import io.davit.model.json.Json;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +66,10 @@ class LargeListTest {
             for (int i = 0; i < 100; i++) {
                 ObjectNode event = Json.object().put("apiVersion", "v1").put("kind", "Event");
                 event.putObject("metadata").put("name", "e" + i).put("namespace", "default");
+                // Without a time, the Event would expire during the test.
+                event.put(
+                        "lastTimestamp",
+                        Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
                 event.put("message", (i + "ä").repeat(50_000));
                 server.store().compareAndSet("/registry/events/default/e" + i, 0, Json.bytes(event));
             }
