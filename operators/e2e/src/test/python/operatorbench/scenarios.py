@@ -193,7 +193,17 @@ class ExternalCalls(Scenario):
         busiest = max(bisect.bisect(first, at + self.INTERVAL_SECONDS / 10) - index for index, at in enumerate(first))
         yield "resyncs in the busiest tenth, %", 100 * busiest / len(first)
 
-    STEPS = (restart, resync)
+    def warm_up(self) -> Rows:
+        self._operator.wait_for(lambda: time.monotonic() > self._recovered[0] + 4 * self.INTERVAL_SECONDS)
+        self._warm = time.monotonic(), self._operator.cpu_seconds()
+        yield from ()
+
+    def resync_when_warm(self) -> Rows:
+        (since, cpu), calls = self._warm, self._provider.calls.values()
+        self._operator.wait_for(lambda: time.monotonic() > since + 2 * self.INTERVAL_SECONDS)
+        yield "resync after a minute, CPU ms", (self._operator.cpu_seconds() - cpu) * 1000 / sum(at > since for each in calls for at in each)
+
+    STEPS = (restart, resync, warm_up, resync_when_warm)
 
     def _settle(self) -> None:
         """These operators are never idle."""
