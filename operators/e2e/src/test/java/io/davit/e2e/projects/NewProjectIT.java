@@ -46,7 +46,8 @@ class NewProjectIT {
 
     @Test
     void testsWithoutWarningsAndSoonWithAnArchive() throws Exception {
-        Pattern warning = Pattern.compile("\\bWARN|warning:|self-attaching");
+        // Maven itself warns if a mirror does not serve the list of a repository's prefixes.
+        Pattern warning = Pattern.compile("\\bWARN(?!.*/prefixes\\.txt)|warning:|self-attaching");
         assertThat(terminal.run("./mvnw test")).doesNotContainPattern(warning);
         assertThat(terminal.run("./mvnw test")).contains("Creating a CDS archive");
         terminal.run("until ls target/davit/test-jvm/* | grep -qE '^(classes.jsa|failed)$'; do sleep 1; done");
