@@ -14,7 +14,7 @@ import java.lang.annotation.Target;
  * reconcile, the resource is reconciled again. While their {@linkplain TargetCluster target} is unavailable, the method
  * waits.
  *
- * <p>In an operator with {@link Operator#formerFieldManagers}, that includes an object with the other method's default
+ * <p>In an operator with {@code formerFieldManagers}, that includes an object with the other method's default
  * name that awaits its adoption. If there are only objects with other names, the method waits until they are labeled.
  */
 @Documented
